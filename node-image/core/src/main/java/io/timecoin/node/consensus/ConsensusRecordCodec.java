@@ -28,10 +28,13 @@ final class ConsensusRecordCodec {
     /** A lower bound on the size of a list element, which limits the allocation that a corrupt length can cause. */
     private static final int MIN_ELEMENT_BYTES = Hash.LENGTH;
 
+    /** An upper bound on the size of a vote, and on that of the fields around each block. */
+    private static final int MAX_FIELDS_BYTES = 256;
+
     private ConsensusRecordCodec() {}
 
     static Bytes write(ConsensusRecord record) {
-        BincodeWriter out = new BincodeWriter();
+        BincodeWriter out = new BincodeWriter(capacity(record));
         out.u32(VERSION)
                 .u64(record.height())
                 .u32(record.round())
@@ -43,7 +46,21 @@ final class ConsensusRecordCodec {
                 .list(record.entry(), vote -> write(out, vote))
                 .list(record.proposals(), proposal -> write(out, proposal))
                 .list(record.votes(), vote -> write(out, vote));
-        return out.raw(Sha256.hash(out.toBytes()).bytes()).toBytes();
+        return out.raw(out.hash().bytes()).toBytes();
+    }
+
+    /** Returns enough bytes for the record: a buffer that grows would copy its blocks several times. */
+    private static long capacity(ConsensusRecord record) {
+        long bytes = MAX_FIELDS_BYTES * (1L + record.entry().size() + record.votes().size());
+        bytes += record.valid().map(valid -> capacity(valid.block(), valid.proof())).orElse(0L);
+        for (Proposal proposal : record.proposals()) {
+            bytes += capacity(proposal.block(), proposal.justification());
+        }
+        return bytes;
+    }
+
+    private static long capacity(Block block, List<Vote> votes) {
+        return Bincode.size(block) + MAX_FIELDS_BYTES * (1L + votes.size());
     }
 
     static ReadResult read(Bytes stored) {
@@ -103,9 +120,7 @@ final class ConsensusRecordCodec {
     }
 
     private static void write(BincodeWriter out, ValidBlock valid) {
-        out.u32(valid.round())
-                .bytes(Bincode.encode(valid.block()))
-                .list(valid.proof(), vote -> write(out, vote));
+        out.u32(valid.round()).block(valid.block()).list(valid.proof(), vote -> write(out, vote));
     }
 
     private static ValidBlock validBlock(BincodeReader in) {
@@ -140,7 +155,7 @@ final class ConsensusRecordCodec {
     private static void write(BincodeWriter out, Proposal proposal) {
         out.u64(proposal.height())
                 .u32(proposal.round())
-                .bytes(Bincode.encode(proposal.block()))
+                .block(proposal.block())
                 .u32(proposal.validRound().orElse(SignedBytes.NO_ROUND))
                 .list(proposal.justification(), vote -> write(out, vote))
                 .raw(proposal.proposer().bytes())

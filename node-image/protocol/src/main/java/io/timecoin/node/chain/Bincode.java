@@ -76,13 +76,20 @@ public final class Bincode {
     }
 
     public static Bytes encode(Block block) {
-        BincodeWriter out = new BincodeWriter(size(block));
+        return write(new BincodeWriter(size(block)), block).toBytes();
+    }
+
+    /** Returns the SHA-256 of the whole encoded block. {@link Block#hash} covers only the header. */
+    public static Hash digest(Block block) {
+        return write(new BincodeWriter(size(block)), block).hash();
+    }
+
+    static BincodeWriter write(BincodeWriter out, Block block) {
         return write(out, block.header())
                 .list(block.transactions(), transaction -> write(out, transaction))
                 .list(
                         block.masternodeRewards(),
-                        reward -> out.text(reward.address()).u64(reward.amount()))
-                .toBytes();
+                        reward -> out.text(reward.address()).u64(reward.amount()));
     }
 
     public static Block decodeBlock(Bytes image) {

@@ -1,6 +1,8 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,7 +20,7 @@ public final class BincodeWriter {
     }
 
     /** @param expected initial capacity in bytes */
-    BincodeWriter(long expected) {
+    public BincodeWriter(long expected) {
         out = new byte[Math.toIntExact(expected)];
     }
 
@@ -80,6 +82,16 @@ public final class BincodeWriter {
         u64(elements.size());
         elements.forEach(element);
         return this;
+    }
+
+    /** Writes a block with a length prefix, like {@link #bytes} of its encoding but without a copy of it. */
+    public BincodeWriter block(Block block) {
+        return Bincode.write(u64(Bincode.size(block)), block);
+    }
+
+    /** Returns the SHA-256 of the bytes written so far, without a copy of them. */
+    public Hash hash() {
+        return Sha256.hashFirst(length, out);
     }
 
     public Bytes toBytes() {

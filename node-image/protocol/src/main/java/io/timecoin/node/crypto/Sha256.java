@@ -18,6 +18,13 @@ public final class Sha256 {
         return new Hash(Bytes.wrap(digest.digest()));
     }
 
+    /** Returns the digest of the first bytes of an array. */
+    public static Hash hashFirst(int length, byte[] bytes) {
+        MessageDigest digest = DIGEST.get();
+        digest.update(bytes, 0, length);
+        return new Hash(Bytes.wrap(digest.digest()));
+    }
+
     /** An incremental SHA-256 computation. */
     public static final class Running {
         private final MessageDigest digest = newDigest();

@@ -56,7 +56,7 @@ public final class SignedBytes {
                         chainId.bytes(),
                         LittleEndian.u64(height),
                         LittleEndian.u32(round),
-                        Sha256.hash(Bincode.encode(block)).bytes(),
+                        Bincode.digest(block).bytes(),
                         LittleEndian.u32(validRound.orElse(NO_ROUND)))
                 .bytes();
     }
