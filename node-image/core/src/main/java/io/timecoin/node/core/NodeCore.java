@@ -291,6 +291,7 @@ public final class NodeCore {
                     notices.repeat();
                 }
             }
+            case NodeTimer.ValidationDue() -> driver.resumeValidation();
             case NodeTimer.SlotOpens(long height) -> driver.slotDue(height);
         }
     }

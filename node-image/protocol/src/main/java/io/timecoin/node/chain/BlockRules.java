@@ -35,13 +35,38 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             Block block,
             UtxoSource unspent,
             Predicate<Hash> known) {
+        return begin(state, members, block, unspent, known)
+                .advance(Integer.MAX_VALUE)
+                .orElseThrow();
+    }
+
+    /** A validation in progress. Not thread-safe. */
+    @FunctionalInterface
+    public interface Check {
+        /**
+         * Validates further transactions, and returns the verdict once there is one. Do not call it after that.
+         *
+         * @param limit the number of inputs and outputs after which no further transaction is started; positive
+         */
+        Optional<BlockVerdict> advance(int limit);
+    }
+
+    /** Like {@link #check}, for a caller that validates in slices. The UTXO set must not change until the verdict. */
+    public Check begin(
+            ChainState state,
+            Membership members,
+            Block block,
+            UtxoSource unspent,
+            Predicate<Hash> known) {
         Optional<BlockTerms> stated =
                 BlockTerms.of(block).filter(terms -> mayFollow(terms.rules()));
         if (stated.isEmpty()) {
-            return new Invalid(
-                    Violation.WRONG_VERSION,
-                    "the version of the header must be %d or the next that this node knows, not %d"
-                            .formatted(rules.inForce().number(), block.header().version()));
+            return refused(
+                    new Invalid(
+                            Violation.WRONG_VERSION,
+                            "the version of the header must be %d or the next that this node knows, not %d"
+                                    .formatted(
+                                            rules.inForce().number(), block.header().version())));
         }
         BlockTerms terms = stated.get();
         Optional<Invalid> fault =
@@ -52,13 +77,23 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                                 terms.motion()
                                         .flatMap(motion -> motion(motion, terms.rules(), members)));
         if (fault.isPresent()) {
-            return fault.get();
+            return refused(fault.get());
         }
-        return switch (spends(rules.under(terms.rules()), block, unspent, known)) {
-            case SpendsVerdict.Refused(Invalid invalid) -> invalid;
-            case SpendsVerdict.Kept(List<UtxoChange> changes, long fees) ->
-                    content(state, members, terms, block, changes, fees);
+        BlockSpends spends =
+                new BlockSpends(rules.under(terms.rules()), block, unspent, state.utxo(), known);
+        return limit -> {
+            Optional<Invalid> invalid = spends.advance(limit);
+            if (invalid.isPresent()) {
+                return Optional.of(invalid.get());
+            }
+            return spends.isComplete()
+                    ? Optional.of(content(state, members, terms, block, spends))
+                    : Optional.empty();
         };
+    }
+
+    private static Check refused(Invalid invalid) {
+        return _ -> Optional.of(invalid);
     }
 
     private boolean mayFollow(RuleSet stated) {
@@ -86,8 +121,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             Membership members,
             BlockTerms terms,
             Block block,
-            List<UtxoChange> spends,
-            long fees) {
+            BlockSpends spends) {
         Block expected =
                 BlockBuilder.next(
                         genesis,
@@ -95,55 +129,22 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                         members,
                         terms,
                         block.transactions().subList(1, block.transactions().size()),
-                        fees);
+                        spends.fees());
         Optional<Invalid> fault = faultOfContent(expected, block);
         if (fault.isPresent()) {
             return fault.get();
         }
-        List<UtxoChange> changes =
-                new ArrayList<>(TransactionEffects.of(block.transactions().getFirst(), List.of()));
-        changes.addAll(spends);
-        return new Valid(state.after(block, changes), changes);
-    }
-
-    private sealed interface SpendsVerdict {
-        record Kept(List<UtxoChange> changes, long fees) implements SpendsVerdict {}
-
-        record Refused(Invalid invalid) implements SpendsVerdict {}
-    }
-
-    /** Validates the transactions in order; each may spend the outputs of earlier ones. */
-    private static SpendsVerdict spends(
-            TransactionRules rules, Block block, UtxoSource unspent, Predicate<Hash> known) {
-        UtxoOverlay after = new UtxoOverlay(unspent);
-        after.findAhead(
-                block.transactions().stream()
-                        .flatMap(transaction -> transaction.spends().stream())
-                        .toList());
-        List<UtxoChange> changes = new ArrayList<>();
-        long fees = 0;
-        for (Transaction transaction :
-                block.transactions().subList(1, block.transactions().size())) {
-            TransactionVerdict verdict =
-                    known.test(transaction.txid())
-                            ? rules.checkFunds(transaction, after)
-                            : rules.check(transaction, after);
-            switch (verdict) {
-                case TransactionVerdict.Invalid(var code, String sentence) -> {
-                    return new SpendsVerdict.Refused(
-                            new Invalid(
-                                    Violation.INVALID_TRANSACTION,
-                                    "%s: %s: %s".formatted(transaction.txid(), code, sentence)));
-                }
-                case TransactionVerdict.Valid(List<Utxo> spent, long fee) -> {
-                    List<UtxoChange> own = TransactionEffects.of(transaction, spent);
-                    after.apply(own);
-                    changes.addAll(own);
-                    fees = Math.addExact(fees, fee);
-                }
-            }
-        }
-        return new SpendsVerdict.Kept(changes, fees);
+        List<UtxoChange> rewards =
+                TransactionEffects.of(block.transactions().getFirst(), List.of());
+        List<UtxoChange> changes = new ArrayList<>(rewards);
+        changes.addAll(spends.changes());
+        return new Valid(
+                new ChainState(
+                        block.height(),
+                        block.hash(),
+                        block.header().timestamp(),
+                        spends.accumulator().apply(rewards)),
+                changes);
     }
 
     /**

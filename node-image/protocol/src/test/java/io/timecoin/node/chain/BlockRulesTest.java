@@ -8,6 +8,7 @@ import io.timecoin.node.chain.BlockVerdict.Violation;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.Member;
@@ -110,6 +111,55 @@ class BlockRulesTest {
     }
 
     @Test
+    void eachSliceVerifiesOnlyItsOwnSpendsAndTheVerdictIsThatOfTheWholeBlock() {
+        Signer alice = TestKeys.signer("alice");
+        Utxo coin = coin(alice, 10_000_000);
+        Transaction first = spend(alice, coin.outpoint(), 9_000_000);
+        Transaction second = spend(alice, new OutPoint(first.txid(), 0), 8_000_000);
+        Block block = blockOf(List.of(first, second), 2_000_000);
+        List<Hash> visited = new ArrayList<>();
+        BlockRules.Check sliced =
+                RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), visited::add);
+
+        assertThat(sliced.advance(2)).isEmpty();
+        assertThat(visited).containsExactly(first.txid());
+        Valid valid = (Valid) sliced.advance(2).orElseThrow();
+
+        assertThat(visited).containsExactly(first.txid(), second.txid());
+        assertThat(valid).isEqualTo(check(STATE, block, only(coin)));
+        assertThat(valid.after()).isEqualTo(STATE.after(block, valid.changes()));
+    }
+
+    @Test
+    void anOutputThatAnEarlierSliceHasSpentCannotBeSpentAgain() {
+        Signer alice = TestKeys.signer("alice");
+        Utxo coin = coin(alice, 10_000_000);
+        Block block =
+                blockOf(
+                        List.of(
+                                spend(alice, coin.outpoint(), 9_000_000),
+                                spend(alice, coin.outpoint(), 8_000_000)),
+                        3_000_000);
+        BlockRules.Check sliced =
+                RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), _ -> true);
+
+        assertThat(sliced.advance(1)).isEmpty();
+        assertThat(((Invalid) sliced.advance(1).orElseThrow()).code())
+                .isEqualTo(Violation.INVALID_TRANSACTION);
+    }
+
+    @Test
+    void aBlockIsHashedAndEmbeddedWithoutACopyAsItsEncodingIs() {
+        Bytes encoded = Bincode.encode(NEXT);
+
+        assertThat(Bincode.digest(NEXT)).isEqualTo(Sha256.hash(encoded));
+        assertThat(new BincodeWriter().block(NEXT).toBytes())
+                .isEqualTo(new BincodeWriter().bytes(encoded).toBytes());
+        assertThat(new BincodeWriter(encoded.length() + 1L).raw(encoded).hash())
+                .isEqualTo(Sha256.hash(encoded));
+    }
+
+    @Test
     void feesThatNobodyPaidAreNotPaidOut() {
         Block block =
                 BlockBuilder.next(
@@ -121,6 +171,16 @@ class BlockRulesTest {
                         1);
 
         assertRefused(block, Violation.WRONG_BLOCK_REWARD);
+    }
+
+    private static Block blockOf(List<Transaction> spends, long fees) {
+        return BlockBuilder.next(
+                GENESIS,
+                STATE,
+                Membership.genesis(MEMBERS),
+                new BlockTerms(RuleSet.FIRST),
+                spends,
+                fees);
     }
 
     private static Utxo coin(Signer owner, long value) {

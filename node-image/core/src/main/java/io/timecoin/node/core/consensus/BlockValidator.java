@@ -3,14 +3,19 @@ package io.timecoin.node.core.consensus;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusEvent;
 import io.timecoin.node.consensus.Validity;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.rules.RulesDriver;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -19,8 +24,13 @@ import java.util.TreeSet;
 /**
  * Validates blocks for consensus. A block waits until this node has a finality certificate for each of its transactions
  * (finality.md), unless a quorum has committed the block and so has seen the certificates.
+ *
+ * <p>A large block is validated in slices, between which the node handles other events, so that payments become final.
  */
 final class BlockValidator {
+    /** Inputs and outputs validated in one slice: about 15 ms, and 700 payments with change. */
+    static final int SLICE = 2_048;
+
     /**
      * A block that is waiting for certificates.
      *
@@ -32,13 +42,19 @@ final class BlockValidator {
     private final LocalChain chain;
     private final FinalityDriver finality;
     private final RulesDriver rules;
+    private final Step<NodeEffect> step;
     private final SortedMap<Hash, Waiting> waiting = new TreeMap<>();
     private final SortedSet<Hash> committed = new TreeSet<>();
 
-    BlockValidator(LocalChain chain, FinalityDriver finality, RulesDriver rules) {
+    /** Whether a block is partly validated, and the timer for its next slice is armed. */
+    private boolean isPaused;
+
+    BlockValidator(
+            LocalChain chain, FinalityDriver finality, RulesDriver rules, Step<NodeEffect> step) {
         this.chain = chain;
         this.finality = finality;
         this.rules = rules;
+        this.step = step;
     }
 
     void add(Block block) {
@@ -54,24 +70,46 @@ final class BlockValidator {
         committed.add(block);
     }
 
-    /** Validates and removes the blocks that are no longer waiting, and returns the results. */
+    /** Starts to validate the blocks that are no longer waiting, and returns the results that are complete. */
     List<ConsensusEvent> takeResults() {
-        if (waiting.isEmpty()) {
-            return List.of();
-        }
+        return waiting.isEmpty() || isPaused ? List.of() : validate(SLICE);
+    }
+
+    /** Lets {@link #takeResults} validate the next slice. */
+    void resume() {
+        isPaused = false;
+    }
+
+    /** Completes a paused validation at once, and returns the results. */
+    List<ConsensusEvent> finish() {
+        return isPaused ? validate(Integer.MAX_VALUE) : List.of();
+    }
+
+    private List<ConsensusEvent> validate(int limit) {
+        isPaused = false;
         List<ConsensusEvent> verdicts = new ArrayList<>();
         for (Waiting waits : List.copyOf(waiting.values())) {
-            Hash hash = waits.block().hash();
+            Block block = waits.block();
+            Hash hash = block.hash();
             if (committed.contains(hash) || isComplete(waits.lacking())) {
+                Optional<Validity> validity =
+                        chain.verdict(block, finality.state()::isChecked, limit);
+                if (validity.isEmpty()) {
+                    // One block at a time: the chain keeps the progress of only one.
+                    isPaused = true;
+                    step.add(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
+                    break;
+                }
                 waiting.remove(hash);
-                verdicts.add(new ConsensusEvent.BlockChecked(hash, verdict(waits.block())));
+                verdicts.add(
+                        new ConsensusEvent.BlockChecked(
+                                hash, withOwnOpinion(block, validity.get())));
             }
         }
         return verdicts;
     }
 
-    private Validity verdict(Block block) {
-        Validity validity = chain.verdict(block, finality.state()::isChecked);
+    private Validity withOwnOpinion(Block block, Validity validity) {
         return validity instanceof Validity.Valid(Hash utxo) && !rules.supports(block)
                 ? new Validity.Opposed(utxo)
                 : validity;
@@ -91,6 +129,7 @@ final class BlockValidator {
     void clear() {
         waiting.clear();
         committed.clear();
+        isPaused = false;
         finality.request(List.of());
     }
 

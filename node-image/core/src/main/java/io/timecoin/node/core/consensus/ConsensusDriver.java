@@ -7,7 +7,6 @@ import io.timecoin.node.certificate.commit.MemberMessage;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
-import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusEffect;
 import io.timecoin.node.consensus.ConsensusEvent;
@@ -86,7 +85,7 @@ public final class ConsensusDriver {
         this.chain = chain;
         this.finality = finality;
         this.rules = rules;
-        this.checks = new BlockValidator(chain, finality, rules);
+        this.checks = new BlockValidator(chain, finality, rules, step);
         this.rebuiltFor = found.rebuiltFor();
         this.peers = peers;
         this.activity = activity;
@@ -129,6 +128,11 @@ public final class ConsensusDriver {
     /** Rechecks the blocks that are waiting for certificates. */
     public void recheck() {
         checks.takeResults().forEach(this::feed);
+    }
+
+    /** Lets the next {@link #recheck} validate another slice of a large block. */
+    public void resumeValidation() {
+        checks.resume();
     }
 
     /** Skips the wait for the proposals of absent leaders. */
@@ -197,6 +201,10 @@ public final class ConsensusDriver {
     }
 
     public void timedOut(ConsensusTimeout timeout) {
+        if (timeout.kind() != ConsensusTimeout.Kind.RESEND && isDeciding(timeout.height())) {
+            // Yielding to payments must not turn a vote for a block into a nil vote.
+            checks.finish().forEach(this::feed);
+        }
         if (isDeciding(timeout.height())) {
             if (timeout.kind() == ConsensusTimeout.Kind.RESEND) {
                 checks.requestMissing();
@@ -210,7 +218,7 @@ public final class ConsensusDriver {
     /** Handles a verified message for the current height or the last decided one. */
     public void received(long height, ConsensusEvent event) {
         if (event instanceof ConsensusEvent.VoteReceived(Verified<Vote> vote)) {
-            recordVote(vote.message());
+            activity.voted(vote.message(), step.now());
         }
         if (isDeciding(height)) {
             if (event instanceof ConsensusEvent.CertificateReceived(var certificate)) {
@@ -281,7 +289,7 @@ public final class ConsensusDriver {
             case ConsensusEffect.Persist(ConsensusRecord record) -> protection.persist(record);
             case ConsensusEffect.Broadcast(MemberMessage message) -> {
                 if (message instanceof Vote vote) {
-                    recordVote(vote);
+                    activity.voted(vote, step.now());
                 }
                 peers.broadcast(message);
             }
@@ -381,13 +389,6 @@ public final class ConsensusDriver {
 
     private Instant slot(long height) {
         return settings.genesis().slotTime(height);
-    }
-
-    private void recordVote(Vote vote) {
-        activity.signed(vote.voter(), step.now());
-        if (vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent()) {
-            activity.signedHeight(vote.voter(), vote.height());
-        }
     }
 
     private void reportRound(ConsensusView view) {

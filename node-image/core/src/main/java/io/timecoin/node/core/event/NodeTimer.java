@@ -24,6 +24,9 @@ public sealed interface NodeTimer {
     /** The notice is due to be repeated for voters that have no direct connection to this node. */
     record PresenceDue() implements NodeTimer {}
 
+    /** The next slice of a block's validation is due. */
+    record ValidationDue() implements NodeTimer {}
+
     /** The slot of the height opens by the local clock. */
     record SlotOpens(long height) implements NodeTimer {}
 }

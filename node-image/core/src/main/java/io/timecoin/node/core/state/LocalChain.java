@@ -74,10 +74,28 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     /** The voters that decided the head. After startup they are assumed to be those of the next height. */
     private MemberSet decidedBy;
 
-    /** The last validation result, cached because consensus validates a block first and commits it later. */
-    private Optional<Checked> checked = Optional.empty();
+    /** The latest validation on top of the head, kept because consensus validates a block first and commits it later. */
+    private Optional<Validation> validation = Optional.empty();
 
-    private record Checked(Hash parent, Block block, BlockVerdict verdict) {}
+    /** The validation of one block, with its verdict once it is complete. */
+    private static final class Validation {
+        private final Block block;
+        private BlockRules.Check check;
+
+        Validation(Block block, BlockRules.Check check) {
+            this.block = block;
+            this.check = check;
+        }
+
+        Optional<BlockVerdict> advance(int limit) {
+            Optional<BlockVerdict> verdict = check.advance(limit);
+            if (verdict.isPresent()) {
+                // Also frees the working memory of the check, megabytes for a full block.
+                check = _ -> verdict;
+            }
+            return verdict;
+        }
+    }
 
     public LocalChain(
             NodeSettings settings,
@@ -221,12 +239,18 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     /**
-     * Validates a proposed block on top of the head.
+     * Starts or continues the validation of a proposed block on top of the head. Validating another block restarts it.
      *
      * @param known whether the form, owners and signatures of the transaction with this txid were already checked
+     * @param limit see {@link BlockRules.Check#advance}
+     * @return empty if transactions are left for a later call
      */
-    public Validity verdict(Block block, Predicate<Hash> known) {
-        return switch (check(block, known)) {
+    public Optional<Validity> verdict(Block block, Predicate<Hash> known, int limit) {
+        return validation(block, known).advance(limit).map(LocalChain::validity);
+    }
+
+    private static Validity validity(BlockVerdict verdict) {
+        return switch (verdict) {
             case Valid(ChainState after, _) -> new Validity.Valid(after.utxo().digest());
             case Invalid(Violation code, String sentence) ->
                     new Validity.Invalid(code + ": " + sentence);
@@ -262,7 +286,7 @@ public final class LocalChain implements BlockSource, RecoveryChain {
                 membership = next;
                 unspent.apply(changes);
                 committed.add(certified.block());
-                checked = Optional.empty();
+                validation = Optional.empty();
                 cache(certified);
                 step.add(new Write.Commit(certified, after, changes, changed));
                 recovery.committed(certified.certificate());
@@ -344,16 +368,19 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     private BlockVerdict check(Block block, Predicate<Hash> known) {
-        Hash parent = head.hash();
-        return checked.filter(last -> last.parent().equals(parent) && last.block().equals(block))
-                .map(Checked::verdict)
-                .orElseGet(() -> {
-                    BlockVerdict verdict =
-                            new BlockRules(genesis, transactionRules.under(rules()))
-                                    .check(head, membership, block, unspent, known);
-                    checked = Optional.of(new Checked(parent, block, verdict));
-                    return verdict;
-                });
+        return validation(block, known).advance(Integer.MAX_VALUE).orElseThrow();
+    }
+
+    private Validation validation(Block block, Predicate<Hash> known) {
+        if (validation.filter(last -> last.block.equals(block)).isEmpty()) {
+            BlockRules blockRules = new BlockRules(genesis, transactionRules.under(rules()));
+            validation =
+                    Optional.of(
+                            new Validation(
+                                    block,
+                                    blockRules.begin(head, membership, block, unspent, known)));
+        }
+        return validation.orElseThrow();
     }
 
     private void cache(CertifiedBlock certified) {

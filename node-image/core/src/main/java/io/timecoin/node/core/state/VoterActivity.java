@@ -1,6 +1,8 @@
 package io.timecoin.node.core.state;
 
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.approval.ApprovalProbe;
@@ -57,6 +59,14 @@ public final class VoterActivity {
         }
         if (!hasProbe || batch.txids().size() > 1) {
             approvals.put(batch.voter(), now);
+        }
+    }
+
+    /** Records a voter's verified vote. */
+    public void voted(Vote vote, Instant now) {
+        signed(vote.voter(), now);
+        if (vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent()) {
+            signedHeight(vote.voter(), vote.height());
         }
     }
 

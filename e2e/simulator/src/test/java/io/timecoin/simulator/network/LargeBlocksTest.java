@@ -1,0 +1,102 @@
+package io.timecoin.simulator.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.consensus.ConsensusTimeout;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.simulator.actor.Treasury;
+import io.timecoin.simulator.check.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A node validates a large block in slices, and handles other events between them. */
+class LargeBlocksTest {
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final int SLICES = 4;
+
+    /** Two payments with this many outputs fill a slice. */
+    private static final int OUTPUTS = 1_100;
+
+    /** Each node once for each time that it paused. */
+    private final List<VirtualNode> pauses = new ArrayList<>();
+
+    private Consumer<VirtualNode> atFirstPause = _ -> {};
+    private final VirtualNetwork network =
+            new Simulation(1, List.of(this::performed))
+                    .network(4, INTERVAL, Treasury.allocations());
+    private List<Transaction> payments = List.of();
+    private long height;
+
+    @BeforeEach
+    void finalizePayments() {
+        network.startAll();
+        network.await(
+                INTERVAL.multipliedBy(2), () -> network.reached(1), "the first block is decided");
+        height = network.height() + 1;
+        Treasury treasury = new Treasury(network);
+        payments = Stream.generate(() -> treasury.pay(1, OUTPUTS)).limit(2 * SLICES).toList();
+        for (Transaction payment : payments) {
+            network.node(0).deliver(new NodeEvent.Submitted(0, payment));
+            network.run(Duration.ofSeconds(1));
+        }
+    }
+
+    @Test
+    void eachNodeValidatesEachSliceOnce() {
+        assertThat(awaitBlock().certificate().round()).isZero();
+        assertThat(network.nodes())
+                .allSatisfy(node ->
+                        assertThat(Collections.frequency(pauses, node)).isEqualTo(SLICES - 1));
+    }
+
+    @Test
+    void aTimeoutBetweenTwoSlicesCausesNoNilVote() {
+        NodeTimer timeout =
+                new NodeTimer.Consensus(
+                        new ConsensusTimeout(height, 0, ConsensusTimeout.Kind.PROPOSE));
+        atFirstPause = node -> node.deliver(new NodeEvent.TimerFired(timeout));
+
+        assertThat(awaitBlock().certificate().round()).isZero();
+        assertThat(pauses).containsExactlyInAnyOrderElementsOf(network.nodes());
+    }
+
+    @Test
+    void theBlockIsDecidedAfterEachNodeHasCrashedBetweenTwoSlices() {
+        atFirstPause =
+                node -> {
+                    node.crash();
+                    network.start(node);
+                };
+
+        awaitBlock();
+
+        assertThat(network.nodes()).allMatch(node -> node.incarnation() > 1);
+    }
+
+    private void performed(VirtualNode node, NodeEffect effect) {
+        if (effect instanceof NodeEffect.Arm(NodeTimer.ValidationDue _, _)) {
+            if (!pauses.contains(node)) {
+                network.after(Duration.ZERO, () -> atFirstPause.accept(node));
+            }
+            pauses.add(node);
+        }
+    }
+
+    private CertifiedBlock awaitBlock() {
+        network.await(
+                INTERVAL.multipliedBy(2), () -> network.reached(height), "the block is decided");
+        CertifiedBlock block = network.node(0).block(height).orElseThrow();
+        assertThat(block.block().transactions()).containsAll(payments);
+        return block;
+    }
+}

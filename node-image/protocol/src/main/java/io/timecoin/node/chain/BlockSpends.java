@@ -1,0 +1,103 @@
+package io.timecoin.node.chain;
+
+import io.timecoin.node.chain.BlockVerdict.Invalid;
+import io.timecoin.node.chain.BlockVerdict.Violation;
+import io.timecoin.node.crypto.Hash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Validates the transactions after a block's coinbase in order, a slice at a time. Each may spend earlier ones' outputs. */
+final class BlockSpends {
+    private final TransactionRules rules;
+    private final List<Transaction> transactions;
+    private final UtxoOverlay unspent;
+    private final Predicate<Hash> known;
+
+    private final List<UtxoChange> changes = new ArrayList<>();
+    private UtxoAccumulator accumulator;
+    private long fees;
+
+    /** The index in the block of the first transaction that is not validated yet. */
+    private int next = 1;
+
+    /**
+     * @param unspent the UTXO set before the block
+     * @param accumulator the accumulator of that set
+     * @param known whether the format, owners and signatures of the transaction with this ID are already verified
+     */
+    BlockSpends(
+            TransactionRules rules,
+            Block block,
+            UtxoSource unspent,
+            UtxoAccumulator accumulator,
+            Predicate<Hash> known) {
+        this.rules = rules;
+        this.transactions = block.transactions();
+        this.unspent = new UtxoOverlay(unspent);
+        this.accumulator = accumulator;
+        this.known = known;
+    }
+
+    /** Validates transactions until they have {@code limit} inputs and outputs, and returns the violation, if any. */
+    Optional<Invalid> advance(int limit) {
+        List<Transaction> slice = transactions.subList(next, endOfSlice(limit));
+        unspent.findAhead(
+                slice.stream().flatMap(transaction -> transaction.spends().stream()).toList());
+        int before = changes.size();
+        for (Transaction transaction : slice) {
+            TransactionVerdict verdict =
+                    known.test(transaction.txid())
+                            ? rules.checkFunds(transaction, unspent)
+                            : rules.check(transaction, unspent);
+            switch (verdict) {
+                case TransactionVerdict.Invalid(var code, String sentence) -> {
+                    return Optional.of(
+                            new Invalid(
+                                    Violation.INVALID_TRANSACTION,
+                                    "%s: %s: %s".formatted(transaction.txid(), code, sentence)));
+                }
+                case TransactionVerdict.Valid(List<Utxo> spent, long fee) -> {
+                    List<UtxoChange> own = TransactionEffects.of(transaction, spent);
+                    unspent.apply(own);
+                    changes.addAll(own);
+                    fees = Math.addExact(fees, fee);
+                }
+            }
+        }
+        accumulator = accumulator.apply(changes.subList(before, changes.size()));
+        next += slice.size();
+        return Optional.empty();
+    }
+
+    private int endOfSlice(int limit) {
+        int end = next;
+        long taken = 0;
+        while (end < transactions.size() && taken < limit) {
+            Transaction transaction = transactions.get(end++);
+            taken += (long) transaction.inputs().size() + transaction.outputs().size();
+        }
+        return end;
+    }
+
+    /** Whether every transaction was found valid. */
+    boolean isComplete() {
+        return next == transactions.size();
+    }
+
+    /** Returns the changes of the validated transactions, in order. */
+    List<UtxoChange> changes() {
+        return changes;
+    }
+
+    /** Returns the accumulator after {@link #changes}. */
+    UtxoAccumulator accumulator() {
+        return accumulator;
+    }
+
+    /** Returns the fees of the validated transactions, in units of 10^-8 TIME. */
+    long fees() {
+        return fees;
+    }
+}
