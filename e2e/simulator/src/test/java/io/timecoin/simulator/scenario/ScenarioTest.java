@@ -157,6 +157,21 @@ class ScenarioTest {
         run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
     }
 
+    /** A faulty voter completed a quorum of prevotes for one node only, whose lock then failed round after round. */
+    @ParameterizedTest
+    @ValueSource(longs = 2_028)
+    @Tag("slow")
+    void aQuorumOfPrevotesThatOneNodeSawReachesTheOthers(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 2_069)
+    @Tag("slow")
+    void prunedNodesWithALiarRecoverFromCrashesAndPartitionsDuringMembershipChanges(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {

@@ -29,7 +29,7 @@ public final class HeightConsensus {
     private final Step<ConsensusEffect> out = new Step<>();
     private final Rounds rounds;
 
-    private final HeightVotes votes = new HeightVotes();
+    private final HeightVotes votes;
     private final ProposalBuffer proposals = new ProposalBuffer();
     private final KnownBlocks blocks = new KnownBlocks();
     private final Set<PublicKey> heard = new TreeSet<>();
@@ -52,6 +52,7 @@ public final class HeightConsensus {
             Timeouts timeouts,
             Optional<ConsensusRecord> restored) {
         this.context = context;
+        this.votes = new HeightVotes(context.members().honestWitness());
         this.own =
                 signer.filter(key -> context.members().contains(key.publicKey()))
                         .map(key -> new OwnMessages(context, key));

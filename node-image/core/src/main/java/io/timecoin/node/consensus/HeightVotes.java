@@ -26,7 +26,13 @@ final class HeightVotes {
     static final int PAST_ROUNDS = 8;
 
     private final NavigableMap<Integer, RoundVotes> rounds = new TreeMap<>();
+    private final int honestWitness;
     private int current;
+
+    /** @param honestWitness the number of voters of which one is honest */
+    HeightVotes(int honestWitness) {
+        this.honestWitness = honestWitness;
+    }
 
     /** Counts a vote, unless its round is too old. Returns evidence if the vote is an equivocation. */
     Optional<Evidence> add(Verified<Vote> vote) {
@@ -35,7 +41,7 @@ final class HeightVotes {
             return Optional.empty();
         }
         Optional<Evidence> evidence =
-                rounds.computeIfAbsent(round, r -> new RoundVotes()).add(vote);
+                rounds.computeIfAbsent(round, r -> new RoundVotes()).add(vote, honestWitness);
         if (round > current) {
             trimFutureRounds(vote.message().voter());
         }

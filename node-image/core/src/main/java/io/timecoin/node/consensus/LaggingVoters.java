@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Sends voters in an earlier round the votes that move them to the current one. The receivers rotate, so that resend
- * traffic grows linearly with the number of voters and not quadratically.
+ * Sends a quorum's votes to the voters that have not acted on them. The receivers rotate, so that resend traffic grows
+ * linearly with the number of voters and not quadratically.
  */
 final class LaggingVoters {
     /** Votes per resend: enough for every voter of a small set. At least one voter gets all the votes that it needs. */
@@ -26,11 +26,11 @@ final class LaggingVoters {
     /**
      * Returns the effects of the next resend.
      *
-     * @param entry the votes that started this node's round
-     * @param arrived the voters that have voted in that round or a later one
+     * @param quorum the votes that this node has acted on
+     * @param arrived the voters that do not need them
      */
-    List<ConsensusEffect> sendEntryVotes(PublicKey self, List<Vote> entry, Set<PublicKey> arrived) {
-        List<Vote> votes = entry.stream().filter(vote -> !vote.voter().equals(self)).toList();
+    List<ConsensusEffect> sendVotes(PublicKey self, List<Vote> quorum, Set<PublicKey> arrived) {
+        List<Vote> votes = quorum.stream().filter(vote -> !vote.voter().equals(self)).toList();
         if (votes.isEmpty()) {
             return List.of();
         }

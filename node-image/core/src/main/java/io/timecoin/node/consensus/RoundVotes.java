@@ -16,7 +16,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tallies the votes of one round. A voter's first vote in each phase counts; a conflicting one is evidence. */
+/**
+ * Tallies the votes of one round. A voter's first vote in each phase counts; a conflicting one is evidence.
+ *
+ * <p>A conflicting prevote also counts for a block that an honest voter has prevoted. It may be part of a quorum that
+ * another node has locked on, and this node must be able to see the same quorum.
+ */
 final class RoundVotes {
     private static final SortedMap<PublicKey, Vote> NO_VOTES = Collections.emptySortedMap();
 
@@ -37,9 +42,13 @@ final class RoundVotes {
         }
 
         void add(Verified<Vote> verified) {
-            Vote vote = verified.message();
-            votes.put(vote.voter(), verified);
-            byChoice.computeIfAbsent(vote.choice(), _ -> new TreeMap<>()).put(vote.voter(), vote);
+            votes.put(verified.message().voter(), verified);
+            index(verified.message());
+        }
+
+        void index(Vote vote) {
+            byChoice.computeIfAbsent(vote.choice(), _ -> new TreeMap<>())
+                    .putIfAbsent(vote.voter(), vote);
         }
 
         void remove(PublicKey voter) {
@@ -48,8 +57,12 @@ final class RoundVotes {
         }
     }
 
-    /** Counts the vote. Returns evidence the first time that a voter contradicts its earlier vote. */
-    Optional<Evidence> add(Verified<Vote> vote) {
+    /**
+     * Counts the vote. Returns evidence the first time that a voter contradicts its earlier vote.
+     *
+     * @param honestWitness the number of voters of which one is honest
+     */
+    Optional<Evidence> add(Verified<Vote> vote, int honestWitness) {
         Tally tally = of(vote.message().phase());
         PublicKey voter = vote.message().voter();
         Verified<Vote> first = tally.votes.get(voter);
@@ -57,7 +70,13 @@ final class RoundVotes {
             tally.add(vote);
             return Optional.empty();
         }
-        boolean contradicts = !first.message().choice().equals(vote.message().choice());
+        VoteTarget choice = vote.message().choice();
+        if (vote.message().phase() == VoteStep.PREVOTE
+                && choice.block().isPresent()
+                && count(VoteStep.PREVOTE, choice) >= honestWitness) {
+            tally.index(vote.message());
+        }
+        boolean contradicts = !first.message().choice().equals(choice);
         return contradicts && tally.convicted.add(voter)
                 ? Optional.of(new Evidence.TwoVotes(first.message(), vote.message()))
                 : Optional.empty();
@@ -100,7 +119,7 @@ final class RoundVotes {
         return of(phase).byChoice.getOrDefault(choice, NO_VOTES).size();
     }
 
-    /** Returns the target with a quorum of votes. A quorum is more than half, so there is at most one. */
+    /** Returns the target with a quorum of votes. Two quorums share an honest voter, so there is at most one. */
     Optional<VoteTarget> agreed(VoteStep phase, int quorum) {
         if (count(phase) < quorum) {
             return Optional.empty();

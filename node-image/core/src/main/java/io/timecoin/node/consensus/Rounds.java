@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -37,6 +38,7 @@ final class Rounds {
     private final Predicate<PublicKey> heard;
     private final Step<ConsensusEffect> out;
     private final LaggingVoters lagging;
+    private final LaggingVoters unlocked;
 
     private ConsensusStep step = ConsensusStep.IDLE;
     private int round;
@@ -63,6 +65,7 @@ final class Rounds {
         this.heard = heard;
         this.out = out;
         this.lagging = new LaggingVoters(context.members());
+        this.unlocked = new LaggingVoters(context.members());
     }
 
     ConsensusStep step() {
@@ -118,10 +121,29 @@ final class Rounds {
             messages.inOrder().forEach(this::send);
             // No voter is expected to have voted in this round until the proposal is due.
             if (step != ConsensusStep.PROPOSE) {
-                lagging.sendEntryVotes(messages.key(), entry, votes.votersSince(round).keySet())
+                lagging.sendVotes(messages.key(), entry, votes.votersSince(round).keySet())
                         .forEach(out::add);
             }
+            valid.filter(last -> last.round() == round && round > 0)
+                    .ifPresent(last -> sendPrevotes(messages.key(), last));
         });
+    }
+
+    /**
+     * Replaces the paper's gossip: a faulty voter can show a quorum to one node, whose lock then fails later rounds. If
+     * all voters prevoted the block, the honest ones are a quorum that every node sees.
+     */
+    private void sendPrevotes(PublicKey self, ValidBlock last) {
+        VoteTarget block = VoteTarget.prevote(last.block().hash());
+        if (votes.of(round).count(VoteStep.PREVOTE, block) == context.members().size()) {
+            return;
+        }
+        Set<PublicKey> precommitted =
+                votes.of(round).all(VoteStep.PRECOMMIT).stream()
+                        .filter(vote -> vote.block().isPresent())
+                        .map(Vote::voter)
+                        .collect(Collectors.toSet());
+        unlocked.sendVotes(self, last.proof(), precommitted).forEach(out::add);
     }
 
     /** Applies the next enabled rule, or returns false. A rule fires "upon" a state, not upon a message. */

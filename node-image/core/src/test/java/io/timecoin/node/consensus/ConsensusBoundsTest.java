@@ -23,7 +23,7 @@ class ConsensusBoundsTest {
 
     @Test
     void ofAMembersLaterRoundsTheTwoLatestAreKept() {
-        HeightVotes votes = new HeightVotes();
+        HeightVotes votes = new HeightVotes(2);
         Signer liar = network.signers.getFirst();
 
         for (int round = 1; round <= 1_000; round++) {
@@ -39,7 +39,7 @@ class ConsensusBoundsTest {
 
     @Test
     void roundsLongPastAreForgottenAndNotTakenAgain() {
-        HeightVotes votes = new HeightVotes();
+        HeightVotes votes = new HeightVotes(2);
         Verified<Vote> old =
                 Verified.trusted(
                         TestNetwork.prevote(

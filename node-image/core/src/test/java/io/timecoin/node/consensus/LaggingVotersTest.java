@@ -27,7 +27,7 @@ class LaggingVotersTest {
         Set<PublicKey> served = new HashSet<>();
 
         for (int resend = 0; resend < 70; resend++) {
-            List<ConsensusEffect> sends = lagging.sendEntryVotes(keys.getFirst(), entry, arrived);
+            List<ConsensusEffect> sends = lagging.sendVotes(keys.getFirst(), entry, arrived);
             assertThat(sends).hasSameSizeAs(entry);
             sends.forEach(send -> served.add(((ConsensusEffect.Send) send).to()));
         }
