@@ -26,7 +26,7 @@ final class EventLoop {
     /** Maximum entries per tick: one disk write covers many events, yet none waits long for it. */
     static final int MAX_TICK_EVENTS = 256;
 
-    /** A tick takes no further entry after this time, because its messages, votes included, wait for its end. */
+    /** A tick takes no further entry after this time on entries, because its messages, votes included, wait for its end. */
     static final Duration MAX_TICK_TIME = Duration.ofMillis(50);
 
     /** Longest wait of an idle loop; nothing depends on this wake-up. */
@@ -127,10 +127,11 @@ final class EventLoop {
     private void tick(Inbox.@Nullable Entry first) {
         List<NodeEffect> effects = new ArrayList<>();
         List<FutureTask<?>> questions = new ArrayList<>();
-        long end = clock.nanoTime() + MAX_TICK_TIME.toNanos();
         for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
             step(new NodeEvent.TimerFired(timer), effects);
         }
+        // Counted after the timers, or the slices of a block's validation would starve the inbox.
+        long end = clock.nanoTime() + MAX_TICK_TIME.toNanos();
         Inbox.Entry entry = first;
         for (int taken = 1; entry != null; taken++) {
             switch (entry) {

@@ -178,6 +178,26 @@ class EventLoopTest {
     }
 
     @Test
+    void aLongTimerLeavesTheQueuedEventsTheirWholeTick() throws Exception {
+        inbox.add(closed(1));
+        inbox.add(closed(2));
+        start(event -> {
+            if (event instanceof NodeEvent.Started) {
+                return List.of(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
+            }
+            if (event instanceof NodeEvent.TimerFired) {
+                nanos.addAndGet(EventLoop.MAX_TICK_TIME.toNanos());
+                return List.of();
+            }
+            return List.of(persist(event));
+        });
+
+        awaitDone(1);
+
+        assertThat(done).containsExactly(List.of(persist(closed(1)), persist(closed(2))));
+    }
+
+    @Test
     void aBlockThatATimerCommitsIsStoredBeforeTheNextEvent() throws Exception {
         Block block =
                 new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
