@@ -1,9 +1,9 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.operator.controller.objectstore.S3Failures.Operation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +39,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     List<String> folders(String folder) {
         String prefix = key(folder);
         return call(
-                "list",
+                Operation.LIST,
                 folder,
                 () ->
                         client
@@ -61,7 +61,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     Map<String, Listed> objects(String folder) {
         String prefix = key(folder);
         return call(
-                "list",
+                Operation.LIST,
                 folder,
                 () -> {
                     Map<String, Listed> objects = new HashMap<>();
@@ -92,7 +92,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
                 PUT_TIMEOUT.plusSeconds(
                         body.optionalContentLength().orElseThrow() / SLOWEST_BYTES_PER_SECOND);
         call(
-                "write",
+                Operation.WRITE,
                 name,
                 () ->
                         client.putObject(
@@ -109,7 +109,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     byte[] read(String name, long offset, int length) {
         String range = "bytes=%s-%s".formatted(offset, offset + length - 1);
         return call(
-                "read",
+                Operation.READ,
                 name,
                 () ->
                         client.getObjectAsBytes(get ->
@@ -120,7 +120,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     /** Streams an object into a file, and starts over if the connection breaks. */
     void download(String name, Path file) {
         call(
-                "read",
+                Operation.READ,
                 name,
                 () ->
                         client.getObject(
@@ -138,7 +138,8 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
             }
             return file;
         } catch (IOException e) {
-            throw NonRetryableException.create("cannot write", new UncheckedIOException(e));
+            throw NonRetryableException.create(
+                    "cannot write " + file, ObjectStoreException.ofLocalFile(e));
         }
     }
 
@@ -157,7 +158,7 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
     /** Deletes one object; some stores lack bulk deletion, or reject its checksum. */
     void delete(String name) {
         call(
-                "delete",
+                Operation.DELETE,
                 name,
                 () ->
                         client.deleteObject(
@@ -168,15 +169,11 @@ record Bucket(Location location, S3Client client) implements AutoCloseable {
         return location.prefix() + name;
     }
 
-    private <T> T call(String verb, String name, Supplier<T> request) {
+    private <T> T call(Operation operation, String name, Supplier<T> request) {
         try {
             return request.get();
         } catch (SdkException e) {
-            if (e.getCause() instanceof UncheckedIOException local
-                    && e instanceof NonRetryableException) {
-                throw local;
-            }
-            throw S3Failures.explain(location, verb + " " + location.url(name), e);
+            throw S3Failures.explain(location, operation, name, e);
         }
     }
 

@@ -52,10 +52,7 @@ public final class ObjectStoreCommand {
         try {
             return words.getFirst().equals(UPLOAD) ? upload(words) : download(words);
         } catch (IOException | UncheckedIOException e) {
-            throw new ObjectStoreException(
-                    "cannot use a local file (%s): check the Pod's volumes and their free space"
-                            .formatted(e),
-                    e);
+            throw ObjectStoreException.ofLocalFile(e);
         }
     }
 

@@ -12,6 +12,13 @@ public final class ObjectStoreException extends RuntimeException {
         super(oneLine(message), cause);
     }
 
+    static ObjectStoreException ofLocalFile(Exception cause) {
+        return new ObjectStoreException(
+                "cannot use a local file (%s): check the Pod's volumes and their free space"
+                        .formatted(cause),
+                cause);
+    }
+
     private static String oneLine(String message) {
         return message.replaceAll("[\\s\\p{Cntrl}]+", " ");
     }

@@ -35,6 +35,9 @@ final class S3Clients {
     /** Attempts of one request, with backoff. The Job retries the whole transfer. */
     private static final int MAX_ATTEMPTS = 5;
 
+    /** Smaller objects are sent without asking first, which saves a round trip and keeps a refusal's error code. */
+    private static final long EXPECT_CONTINUE_BYTES = 128 << 10;
+
     /** Stores without regions expect this one in signatures. */
     private static final Region DEFAULT_REGION = Region.US_EAST_1;
 
@@ -56,7 +59,9 @@ final class S3Clients {
                         // Many stores reject the SDK's checksum trailers and chunked uploads.
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                        .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                        .serviceConfiguration(s3 ->
+                                s3.chunkedEncodingEnabled(false)
+                                        .expectContinueThresholdInBytes(EXPECT_CONTINUE_BYTES))
                         .overrideConfiguration(client ->
                                 client.retryStrategy(
                                         AwsRetryStrategy.standardRetryStrategy().toBuilder()

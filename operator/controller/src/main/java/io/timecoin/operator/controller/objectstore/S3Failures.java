@@ -1,10 +1,12 @@
 package io.timecoin.operator.controller.objectstore;
 
 import java.security.cert.CertificateException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
@@ -18,56 +20,89 @@ final class S3Failures {
             "is full (%s): free space, raise the bucket's quota, or keep fewer backups";
     private static final String REGION = "has the bucket in another region (%s): set the region";
 
+    enum Operation {
+        LIST,
+        READ,
+        WRITE,
+        DELETE
+    }
+
     private S3Failures() {}
 
-    /** @param action what failed, such as "write s3://bucket/key" */
-    static ObjectStoreException explain(Location location, String action, SdkException failure) {
+    /** Explains why an operation on the object or folder of that name failed. */
+    static ObjectStoreException explain(
+            Location location, Operation operation, String name, SdkException failure) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable link = failure; link != null; link = link.getCause()) {
+            // The SDK wraps what the consumer of a response throws.
+            if (link instanceof ObjectStoreException explained) {
+                return explained;
+            }
+            causes.add(link);
+        }
         String cause =
                 failure instanceof AwsServiceException refusal
-                        ? refused(refusal)
-                        : unanswered(failure);
+                        ? refused(refusal, operation == Operation.WRITE)
+                        : unanswered(causes);
         return new ObjectStoreException(
-                "cannot %s: %s %s".formatted(action, location.server(), cause), failure);
+                "cannot %s %s: %s %s"
+                        .formatted(
+                                operation.name().toLowerCase(Locale.ROOT),
+                                location.url(name),
+                                location.server(),
+                                cause),
+                failure);
     }
 
-    private static String refused(AwsServiceException refusal) {
-        String code =
-                refusal.awsErrorDetails() == null || refusal.awsErrorDetails().errorCode() == null
-                        ? "HTTP " + refusal.statusCode()
-                        : refusal.awsErrorDetails().errorCode();
-        String text =
-                switch (code) {
-                    case "InvalidAccessKeyId",
-                            "SignatureDoesNotMatch",
-                            "InvalidToken",
-                            "InvalidTokenId",
-                            "ExpiredToken" ->
-                            CREDENTIALS;
-                    case "NoSuchBucket" -> "has no such bucket (%s): create it, or correct the url";
-                    case "NoSuchKey" -> "no longer has the object (%s): try again";
-                    case "AuthorizationHeaderMalformed",
-                            "IllegalLocationConstraintException",
-                            "InvalidRegion" ->
-                            REGION;
-                    case "RequestTimeTooSkewed" ->
-                            "has a different time (%s): correct the clock of this host or of the store";
-                    case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded" -> FULL;
-                    default ->
-                            switch (refusal.statusCode()) {
-                                case 301, 307 -> REGION;
-                                case 401 -> CREDENTIALS;
-                                case 403 -> DENIED;
-                                case 507 -> FULL;
-                                default ->
-                                        "refused the request (%s): check the endpoint, and the store's free space and log";
-                            };
-                };
-        return text.formatted(code);
+    private static String refused(AwsServiceException refusal, boolean isWrite) {
+        Optional<String> code =
+                Optional.ofNullable(refusal.awsErrorDetails()).map(AwsErrorDetails::errorCode);
+        int status = refusal.statusCode();
+        // The JDK's client discards the body of a response to "Expect: 100-continue".
+        if (isWrite && code.isEmpty() && (status == 400 || status == 403)) {
+            return "refused the object (HTTP %s): check whether the bucket is full or over its quota, and that s3:PutObject is allowed"
+                    .formatted(status);
+        }
+        return code.flatMap(S3Failures::ofCode)
+                .orElseGet(() -> ofStatus(status))
+                .formatted(code.orElse("HTTP " + status));
     }
 
-    private static String unanswered(SdkException failure) {
-        List<Throwable> causes =
-                Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+    private static Optional<String> ofCode(String code) {
+        return switch (code) {
+            case "InvalidAccessKeyId",
+                    "SignatureDoesNotMatch",
+                    "InvalidToken",
+                    "InvalidTokenId",
+                    "ExpiredToken" ->
+                    Optional.of(CREDENTIALS);
+            case "NoSuchBucket" ->
+                    Optional.of("has no such bucket (%s): create it, or correct the url");
+            case "NoSuchKey" -> Optional.of("no longer has the object (%s): try again");
+            case "AuthorizationHeaderMalformed",
+                    "IllegalLocationConstraintException",
+                    "InvalidRegion" ->
+                    Optional.of(REGION);
+            case "RequestTimeTooSkewed" ->
+                    Optional.of(
+                            "has a different time (%s): correct the clock of this host or of the store");
+            case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded" -> Optional.of(FULL);
+            default -> Optional.empty();
+        };
+    }
+
+    private static String ofStatus(int status) {
+        return switch (status) {
+            case 301, 307 -> REGION;
+            case 401 -> CREDENTIALS;
+            case 403 -> DENIED;
+            case 507 -> FULL;
+            default ->
+                    "refused the request (%s): check the endpoint, and the store's free space and log";
+        };
+    }
+
+    private static String unanswered(List<Throwable> causes) {
         String text;
         if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
             text =

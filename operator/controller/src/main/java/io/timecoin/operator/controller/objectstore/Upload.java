@@ -17,8 +17,7 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
 
     /** Returns one line that reports the result. */
     String run(Instant now, int keep) throws IOException {
-        // A refused PUT has no readable error code, so a listing checks the bucket and credentials
-        // first.
+        // Fails before the transfer if listing is not allowed.
         folder.bucket().folders(folder.key(""));
         folder.bucket()
                 .put(folder.key(Manifest.GENESIS), backup.directory().resolve(Manifest.GENESIS));

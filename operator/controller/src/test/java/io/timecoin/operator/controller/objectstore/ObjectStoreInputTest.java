@@ -1,0 +1,90 @@
+package io.timecoin.operator.controller.objectstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is refused before any request. These tests create no client. */
+class ObjectStoreInputTest {
+    @TempDir private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "s3://bucket, s3://bucket/key",
+        "s3://bucket/, s3://bucket/key",
+        "s3://bucket/a/.b, s3://bucket/a/.b/key"
+    })
+    void aPrefixIsAFolder(String url, String key) {
+        assertThat(parse("--url " + url).location().url("key")).isEqualTo(key);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--region a, --url is required",
+        "--url, with a value",
+        "--keep 1 --keep 2, each once",
+        "--folder x, any of",
+        "--url bucket/prefix, url is invalid",
+        "--url s3://b/a/../c, url is invalid",
+        "--url s3://b//c, url is invalid",
+        "--url s3://user:hunter2@b, url is invalid",
+        "--url s3://b --region a/b, region is invalid",
+        "--url s3://b --endpoint minio:9000, endpoint is invalid",
+        "--url s3://b --endpoint https://user:hunter2@minio, endpoint is invalid"
+    })
+    void badOptionsAreRefusedWithoutQuotingAPassword(String options, String message) {
+        assertThatThrownBy(() -> parse(options).location())
+                .isInstanceOf(ObjectStoreException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void keepingNoBackupIsRefused() {
+        assertThatThrownBy(() -> parse("--keep 0").keep())
+                .hasMessageContaining("keep 1 backup or more");
+    }
+
+    @Test
+    void anEmptyCaBundleIsRefused() throws IOException {
+        Path bundle = Files.createFile(directory.resolve("ca.crt"));
+
+        assertThatThrownBy(() -> S3Clients.trust(bundle))
+                .hasMessageContaining("cannot read the CA bundle");
+    }
+
+    @Test
+    void theArchiveOfAnOlderNodeIsRefused() throws IOException {
+        Files.createDirectories(directory.resolve("2026-11-01T030000Z/chain"));
+
+        assertThatThrownBy(() -> LocalBackup.latest(directory))
+                .hasMessageContaining("node image is too old");
+    }
+
+    @Test
+    void aFileTooLargeForOnePutIsRefused() throws IOException {
+        Path backup = TestArchive.of(directory, "testnet").write("a").backup();
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(backup.resolve("chain/1.sst").toFile(), "rw")) {
+            sparse.setLength(Manifest.MAX_FILE_BYTES + 1);
+        }
+
+        assertThatThrownBy(() -> LocalBackup.latest(directory))
+                .hasMessageContainingAll("1.sst", "the limit for one object");
+    }
+
+    private static Arguments parse(String options) {
+        return Arguments.parse(
+                List.of(("upload-backup archive " + options).split(" ", -1)),
+                List.of("--url", "--endpoint", "--region", "--keep"));
+    }
+}
