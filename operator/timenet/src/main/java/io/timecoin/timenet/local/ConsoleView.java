@@ -11,8 +11,10 @@ import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.PreviousImage;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.platform.ManifestLoader;
@@ -67,7 +69,8 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
         }
     }
 
-    private TimeNetwork wanted(NetworkChange change) {
+    /** Returns the desired state after a change, or throws a {@link CommandException} that refuses it. */
+    TimeNetwork wanted(NetworkChange change) {
         ManifestLoader manifests = new ManifestLoader();
         TimeNetwork desired = network.desired();
         return switch (change) {
@@ -87,11 +90,18 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
 
     private String previousImage(TimeNetwork desired) {
         String image = desired.getSpec().image();
-        return PreviousImage.of(network.status(), image)
-                .filter(previous -> !network.lacks(ImageReference.parse(previous)))
-                .orElseThrow(() ->
-                        CommandException.notFound(
-                                "no other image of a completed rollout is on this machine: there is"
-                                        + " nothing to go back to"));
+        TimeNetworkStatus status = network.status();
+        String target =
+                PreviousImage.of(status, image)
+                        .filter(previous -> !network.lacks(ImageReference.parse(previous)))
+                        .orElseThrow(() ->
+                                CommandException.notFound(
+                                        "no other image of a completed rollout is on this machine: there is"
+                                                + " nothing to go back to"));
+        Optional<String> refusal = KnownRules.refusal(status, target);
+        if (refusal.isPresent()) {
+            throw CommandException.failed(refusal.get());
+        }
+        return target;
     }
 }
