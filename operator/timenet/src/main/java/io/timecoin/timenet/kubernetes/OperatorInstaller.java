@@ -3,6 +3,7 @@ package io.timecoin.timenet.kubernetes;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
@@ -153,21 +154,18 @@ record OperatorInstaller(CliContext context, Cluster cluster, KubernetesClient c
         }
     }
 
-    /** Whether the current generation is observed, and at least one replica is updated and one is ready. */
     private boolean isStarted() {
-        return deployment()
-                .filter(found ->
-                        found.getStatus() != null
-                                && Objects.equals(
-                                        found.getStatus().getObservedGeneration(),
-                                        found.getMetadata().getGeneration())
-                                && Objects.requireNonNullElse(
-                                                found.getStatus().getUpdatedReplicas(), 0)
-                                        > 0
-                                && Objects.requireNonNullElse(
-                                                found.getStatus().getReadyReplicas(), 0)
-                                        > 0)
-                .isPresent();
+        return deployment().filter(OperatorInstaller::isStarted).isPresent();
+    }
+
+    /** Whether a replica is ready and none is old: the count of ready replicas includes those of earlier templates. */
+    static boolean isStarted(Deployment deployment) {
+        DeploymentStatus status = deployment.getStatus();
+        return status != null
+                && Objects.equals(
+                        status.getObservedGeneration(), deployment.getMetadata().getGeneration())
+                && Objects.equals(status.getUpdatedReplicas(), status.getReplicas())
+                && Objects.requireNonNullElse(status.getReadyReplicas(), 0) > 0;
     }
 
     private Optional<String> missingImage() {

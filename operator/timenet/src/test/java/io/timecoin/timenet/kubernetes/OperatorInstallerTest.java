@@ -113,6 +113,32 @@ class OperatorInstallerTest {
                 });
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "2, 2, 1, true",
+        "2, 2, 0, false",
+        "3, 1, 2, false",
+        "3, 2, 1, false",
+        "0, 0, 0, false"
+    })
+    void theOperatorHasStartedOnlyOnceAReadyReplicaIsNoOldOne(
+            int replicas, int updated, int ready, boolean started) {
+        Deployment deployment =
+                new DeploymentBuilder()
+                        .withNewMetadata()
+                        .withGeneration(2L)
+                        .endMetadata()
+                        .withNewStatus()
+                        .withObservedGeneration(2L)
+                        .withReplicas(replicas)
+                        .withUpdatedReplicas(updated)
+                        .withReadyReplicas(ready)
+                        .endStatus()
+                        .build();
+
+        assertThat(OperatorInstaller.isStarted(deployment)).isEqualTo(started);
+    }
+
     @Test
     void aClusterThatTakesArchivesRunsTheOperatorOfThisCheckout() {
         Config nowhere = new ConfigBuilder(Config.empty()).build();
