@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionStatus;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.timecoin.operator.controller.TestClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -109,16 +109,14 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
         /** A new admin client. */
         public KubernetesClient client() {
-            return new KubernetesClientBuilder()
-                    .withConfig(Config.fromKubeconfig(server.getKubeConfigYaml()))
-                    .build();
+            return TestClients.builder(Config.fromKubeconfig(server.getKubeConfigYaml())).build();
         }
 
         /** A new client that impersonates a service account. */
         public KubernetesClient clientOf(String namespace, String account) {
             Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
             config.setImpersonateUsername("system:serviceaccount:" + namespace + ":" + account);
-            return new KubernetesClientBuilder().withConfig(config).build();
+            return TestClients.builder(config).build();
         }
 
         /** Runs kubectl against this server; returns what it printed. */
@@ -160,13 +158,12 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         public KubernetesClient client(Cable cable) {
             Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
             config.setMasterUrl("https://127.0.0.1:" + cable.port());
-            return new KubernetesClientBuilder().withConfig(config).build();
+            return TestClients.builder(config).build();
         }
 
         /** A new admin client whose requests are recorded. */
         public KubernetesClient client(Requests requests) {
-            return new KubernetesClientBuilder()
-                    .withConfig(Config.fromKubeconfig(server.getKubeConfigYaml()))
+            return TestClients.builder(Config.fromKubeconfig(server.getKubeConfigYaml()))
                     .withHttpClientBuilderConsumer(
                             http -> http.addOrReplaceInterceptor("requests", requests))
                     .build();

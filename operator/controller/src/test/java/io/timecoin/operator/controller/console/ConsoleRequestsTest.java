@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.controller.TestClients;
 import io.timecoin.operator.controller.observe.VersionCache;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,7 +57,7 @@ class ConsoleRequestsTest {
                 new ConfigBuilder(Config.empty())
                         .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                         .build();
-        try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
+        try (KubernetesClient client = TestClients.builder(config).build()) {
             ConsoleRequests requests = new ConsoleRequests(network, client, new VersionCache<>());
             for (int reconcile = 0; reconcile < 3; reconcile++) {
                 assertThat(requests.processPending(Optional.of(request), Instant.EPOCH)).isFalse();
