@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
+import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -277,6 +278,33 @@ class ConsoleTest {
         assertThat(page.path("masternodes").findValuesAsText("state"))
                 .containsExactly("to come", "in work", "to come");
         assertThat(page.at("/masternodes/1/waitingFor").asText()).contains("gold-01 is not ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UPGRADING, false, to come, done",
+        "ROLLING_BACK, false, done, to come",
+        "COMPLETE, true, as before, done",
+        "ROLLED_BACK, true, as before, as before"
+    })
+    void aMasternodeThatALargeStatusOmitsRunsTheRevisionOfTheSpec(
+            RolloutStep step, boolean ended, String listed, String omitted) throws IOException {
+        network.status =
+                TimeNetworkStatus.builder()
+                        .rollout(
+                                RolloutStatus.builder("new", "time-node:2", step, Instant.EPOCH)
+                                        .completedAt(ended ? Instant.EPOCH : null)
+                                        .build())
+                        .masternodes(new MasternodeCounts(61, 61, 61, 61, 60, null))
+                        .members(List.of(member("gold-00", "old")))
+                        .build();
+
+        restartConsole();
+
+        JsonNode masternodes =
+                Asking.ask(console, "GET /rollout", LOCAL).json().path("masternodes");
+
+        assertThat(masternodes.findValuesAsText("state")).containsExactly(listed, omitted, omitted);
     }
 
     @ParameterizedTest

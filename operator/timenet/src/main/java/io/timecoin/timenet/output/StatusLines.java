@@ -56,7 +56,13 @@ public final class StatusLines {
         return Optional.ofNullable(status.rollout())
                 .map(RolloutStatus::waitingFor)
                 .or(() -> Optional.ofNullable(status.scaling()).map(ScalingStatus::waitingFor))
-                .orElseGet(() -> unhealthyConditions(status).stream().findFirst().orElse(""));
+                .or(() -> unhealthyConditions(status).stream().findFirst())
+                .or(() ->
+                        new HealthSummary(status)
+                                .unready().stream()
+                                        .findFirst()
+                                        .map(name -> name + " to become ready"))
+                .orElse("");
     }
 
     /** Describes why the rollout failed. */

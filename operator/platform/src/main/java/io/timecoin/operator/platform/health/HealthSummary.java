@@ -134,8 +134,10 @@ public record HealthSummary(TimeNetworkStatus status) {
     public Progress progress(String name, RolloutStatus rollout) {
         boolean upgraded =
                 member(name)
-                        .filter(member -> rollout.revision().equals(member.revision()))
-                        .isPresent();
+                        .map(member -> rollout.revision().equals(member.revision()))
+                        .orElseGet(() ->
+                                isOmittedAsHealthy(name)
+                                        && rollout.step() != RolloutStep.ROLLED_BACK);
         if (rollout.completedAt() != null) {
             return upgraded ? Progress.DONE : Progress.UNCHANGED;
         }
@@ -146,6 +148,23 @@ public record HealthSummary(TimeNetworkStatus status) {
                 rollout.step() == RolloutStep.ROLLING_BACK
                         || rollout.step() == RolloutStep.FINAL_GATE_OF_ROLLBACK;
         return upgraded == isRollback ? Progress.PENDING : Progress.DONE;
+    }
+
+    /** A large network omits the healthy masternodes that run the spec's revision. One that joins is not listed either. */
+    private boolean isOmittedAsHealthy(String name) {
+        int ready =
+                Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
+        boolean isScaled = status.scaling() != null && status.scaling().masternode().equals(name);
+        return !isScaled && ready > status.members().stream().filter(MemberStatus::ready).count();
+    }
+
+    /** Returns the masternodes that should run but are not ready. */
+    public List<String> unready() {
+        return status.members().stream()
+                .filter(member -> !member.ready())
+                .map(MemberStatus::pod)
+                .filter(name -> !status.hibernated().contains(name))
+                .toList();
     }
 
     /**

@@ -116,10 +116,11 @@ public final class NetworkWait {
     private Outcome pollUntilDone(WaitLimit limit, String notice) throws InterruptedException {
         Instant end = since.plus(limit.time());
         while (true) {
+            // Asked first, or a status from before the command could pass as current.
+            boolean current = network.isObservedSince(since);
             TimeNetwork desired = network.desired();
             TimeNetworkStatus status = network.status();
             showEvents(status);
-            boolean current = network.isObservedSince(since);
             Optional<Outcome> outcome = condition.superseded(desired);
             if (outcome.isEmpty() && current) {
                 outcome = condition.reached(desired, status, network.hasNoStoppedNodes());

@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
@@ -59,7 +60,7 @@ public record WaitCondition(
     /**
      * Returns the outcome, or empty to keep waiting.
      *
-     * @param whole false if a masternode was stopped manually; its handshakes are then not awaited
+     * @param whole false if a masternode was stopped manually; handshakes and readiness are then not awaited
      */
     Optional<Outcome> reached(TimeNetwork desired, TimeNetworkStatus status, boolean whole) {
         if (!isObserved(status, desired)) {
@@ -82,7 +83,10 @@ public record WaitCondition(
             boolean connected =
                     ConditionType.READY.isTrueIn(status)
                             && (!whole || ConditionType.HANDSHAKES_HEALTHY.isTrueIn(status));
-            return connected ? scaled(desired, status) : Optional.empty();
+            // Ready needs only a quorum, and a masternode connects before it has caught up.
+            boolean ready = !whole || new HealthSummary(status).unready().isEmpty();
+            return scaled(desired, status)
+                    .filter(outcome -> connected && (ready || !(outcome instanceof Outcome.Done)));
         }
         if (desired.getSpec().rollout().paused() && status.phase() == Phase.PAUSED) {
             return Optional.of(new Outcome.Held("the rollout is held by spec.rollout.paused"));
@@ -137,7 +141,7 @@ public record WaitCondition(
             return Optional.of(
                     new Outcome.Held(
                             scaled.getMessage()
-                                    + ". Send the coins to that address, and the masternodes register automatically"));
+                                    + ". Once that is provided, the masternodes register automatically"));
         }
         return ConditionReason.SCALING.matches(scaled)
                 ? Optional.empty()

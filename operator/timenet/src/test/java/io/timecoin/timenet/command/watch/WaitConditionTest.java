@@ -6,12 +6,14 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.output.StatusLines;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +94,27 @@ class WaitConditionTest {
 
         assertThat(WaitCondition.image(NEW).reached(DESIRED, status, true))
                 .contains(new Outcome.Held("about RolloutComplete"));
+    }
+
+    @Test
+    void aQuorumIsNotEnoughWhileAMasternodeThatShouldRunIsNotReady() {
+        MemberStatus syncing =
+                new MemberStatus(
+                        "gold-0", "gold", null, null, "1.0.0", "a", false, 40, 3, null, 40);
+        TimeNetworkStatus status =
+                rolledBack("AsExpected").toBuilder().members(List.of(syncing)).build();
+        WaitCondition running = WaitCondition.running(status);
+
+        assertThat(running.reached(DESIRED, status, true)).isEmpty();
+        assertThat(StatusLines.waitingFor(status.toBuilder().conditions(HEALTHY).build()))
+                .isEqualTo("gold-0 to become ready");
+        assertThat(running.reached(DESIRED, status, false)).contains(new Outcome.Done());
+        assertThat(
+                        running.reached(
+                                DESIRED,
+                                status.toBuilder().hibernated(List.of("gold-0")).build(),
+                                true))
+                .contains(new Outcome.Done());
     }
 
     @Test
