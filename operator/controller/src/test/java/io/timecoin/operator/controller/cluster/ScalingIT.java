@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.CollateralState;
+import io.timecoin.crds.v1alpha1.status.CollateralStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.resources.FundingSecret;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -114,6 +116,41 @@ class ScalingIT {
             assertThat(names(cluster, Secret.class)).isEqualTo(keys);
             cluster.awaitEvents("MasternodeJoined", "MasternodeLeft");
         }
+    }
+
+    @Test
+    void theCollateralOfADeletedColdPoolStaysInTheStatusAndItsCheckpoint(ApiServer.Running server) {
+        String silver = "  - {name: silver, tier: Silver}\n";
+        String address = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
+        String cold = "  - {name: cold, tier: Bronze, collateralAddress: " + address + "}\n";
+        String empty = FOUR.replace(silver, silver + cold.replace("Bronze", "Bronze, replicas: 0"));
+        try (TestCluster cluster = new TestCluster(server, empty)) {
+            cluster.bootstrap(empty);
+            cluster.apply(FOUR.replace(silver, silver + cold), Behaviour.GOOD);
+            awaitMembers(cluster, 5);
+            awaitCollateral(cluster, CollateralState.LOCKED);
+
+            cluster.apply(FOUR, Behaviour.GOOD);
+
+            awaitMembers(cluster, 4);
+            awaitCollateral(cluster, CollateralState.RELEASED);
+            assertThat(
+                            cluster.find(ConfigMap.class, "testnet-rollouts")
+                                    .orElseThrow()
+                                    .getData()
+                                    .toString())
+                    .contains(address);
+        }
+    }
+
+    private static void awaitCollateral(TestCluster cluster, CollateralState state) {
+        cluster.await(
+                state + " collateral",
+                status ->
+                        status.collateral().stream()
+                                .map(CollateralStatus::state)
+                                .toList()
+                                .equals(List.of(state)));
     }
 
     @Test
