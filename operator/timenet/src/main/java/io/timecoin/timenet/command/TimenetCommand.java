@@ -84,6 +84,7 @@ public final class TimenetCommand {
                                 new Rollback(context),
                                 new Recover(context),
                                 new Logs(context),
+                                new WriteReport(context),
                                 new Kill(context),
                                 new Stop(context),
                                 new Start(context)));

@@ -26,6 +26,7 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
+import io.timecoin.timenet.report.ReportSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -217,6 +218,11 @@ record ClusterNetwork(
                             .formatted(name, masternode, String.join(", ", known)));
         }
         return new Names(name).pod(masternode);
+    }
+
+    @Override
+    public ReportSource reportSource() {
+        return new ClusterReportSource(objects());
     }
 
     @Override

@@ -45,13 +45,16 @@ final class ForwardedNodes implements RunningNodes {
 
     private NodeAccess access(Pod pod, String masternode) {
 
+        LocalPortForward forward = forward(objects, pod);
+        forwards.add(forward);
         return new NodeAccess(
-                URI.create("http://127.0.0.1:" + forward(pod).getLocalPort()),
+                URI.create("http://127.0.0.1:" + forward.getLocalPort()),
                 objects.secret(objects.names().keySecret(masternode))
                         .flatMap(found -> SecretEntries.find(found, Names.RPC_TOKEN_ENTRY)));
     }
 
-    private LocalPortForward forward(Pod pod) {
+    /** Forwards a free loopback port to a Pod's RPC port. The caller must close the result. */
+    static LocalPortForward forward(NetworkObjects objects, Pod pod) {
         int port =
                 pod.getSpec().getContainers().stream()
                         .flatMap(container -> container.getPorts().stream())
@@ -61,14 +64,11 @@ final class ForwardedNodes implements RunningNodes {
                                 CommandException.failed(
                                         pod.getMetadata().getName() + " offers no RPC port"))
                         .getContainerPort();
-        LocalPortForward forward =
-                objects.client()
-                        .pods()
-                        .inNamespace(objects.namespace())
-                        .withName(pod.getMetadata().getName())
-                        .portForward(port, InetAddress.getLoopbackAddress(), 0);
-        forwards.add(forward);
-        return forward;
+        return objects.client()
+                .pods()
+                .inNamespace(objects.namespace())
+                .withName(pod.getMetadata().getName())
+                .portForward(port, InetAddress.getLoopbackAddress(), 0);
     }
 
     @Override

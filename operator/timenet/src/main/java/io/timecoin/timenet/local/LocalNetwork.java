@@ -33,6 +33,7 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
+import io.timecoin.timenet.report.ReportSource;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
@@ -205,6 +206,11 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
             throw CommandException.notFound(masternode + " has no log yet: it was never started");
         }
         new LogFile(log, context.terminal().out()).show(follow);
+    }
+
+    @Override
+    public ReportSource reportSource() {
+        return new LocalReportSource(this);
     }
 
     /** Returns the folder of the named masternode, which must exist. */

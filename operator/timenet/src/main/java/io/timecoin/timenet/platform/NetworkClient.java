@@ -10,6 +10,7 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.output.NetworkReport;
 import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.output.StatusLines;
+import io.timecoin.timenet.report.ReportSource;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -106,6 +107,9 @@ public interface NetworkClient {
      * @param follow whether to keep printing new lines until the command is interrupted
      */
     void showLog(String masternode, boolean follow) throws IOException, InterruptedException;
+
+    /** Returns the source of the entries of {@code timenet report}. */
+    ReportSource reportSource();
 
     /** Returns the funds of a test network. The caller must close them. */
     Funds funds();

@@ -57,7 +57,7 @@ public record NetworkFolder(Path path) {
         return path.resolve("applied.yaml");
     }
 
-    private Path desiredFile() {
+    public Path desiredFile() {
         return path.resolve(StateLayout.MANIFEST);
     }
 
@@ -72,7 +72,7 @@ public record NetworkFolder(Path path) {
         StateFiles.write(statusFile(), status);
     }
 
-    private Path statusFile() {
+    public Path statusFile() {
         return path.resolve("status.json");
     }
 

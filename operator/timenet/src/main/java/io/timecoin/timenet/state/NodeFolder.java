@@ -65,6 +65,39 @@ public record NodeFolder(Path path) {
         return path.resolve("node.log");
     }
 
+    /** The log before its last rotation. */
+    public Path rotatedLog() {
+        return path.resolve("node.log.1");
+    }
+
+    /** The position in {@link #log()} at which the output of the latest process begins. */
+    public long logOffset() {
+        return StateFiles.read(logOffsetFile(), Long.class).orElse(0L);
+    }
+
+    /** Records that a process is about to start and append to the log. */
+    public void markLogOffset() throws IOException {
+        if (Files.exists(log())) {
+            StateFiles.write(logOffsetFile(), Files.size(log()));
+        } else {
+            StateFiles.delete(logOffsetFile());
+        }
+    }
+
+    /** Whether an earlier process has left output, before {@link #logOffset()} or in {@link #rotatedLog()}. */
+    public boolean hasPreviousLog() {
+        return Files.exists(logOffsetFile()) || Files.exists(rotatedLog());
+    }
+
+    private Path logOffsetFile() {
+        return path.resolve("log-offset");
+    }
+
+    /** Whether the masternode has only its key, and no assignment. */
+    public boolean isRetired() {
+        return !Files.exists(path.resolve(StateLayout.ASSIGNMENT));
+    }
+
     public Optional<Assignment> assignment() {
         return StateFiles.read(path.resolve(StateLayout.ASSIGNMENT), Assignment.class);
     }

@@ -147,11 +147,9 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         Files.deleteIfExists(node.stopNow());
         Files.createDirectories(temporary(node));
         if (Files.exists(node.log()) && Files.size(node.log()) > MAX_LOG) {
-            Files.move(
-                    node.log(),
-                    node.log().resolveSibling("node.log.1"),
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.move(node.log(), node.rotatedLog(), StandardCopyOption.REPLACE_EXISTING);
         }
+        node.markLogOffset();
     }
 
     private ProcessBuilder builder(
