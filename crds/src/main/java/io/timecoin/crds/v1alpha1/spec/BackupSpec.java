@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
+import org.jspecify.annotations.Nullable;
 
 /** Configures scheduled backups of the chain. */
 @ApiBlock
@@ -24,10 +25,18 @@ public record BackupSpec(
                 @Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                 @Size(max = 253)
                 String claimName,
-        @JsonPropertyDescription("Number of backups to keep.") @Default("7") @Min(1) Integer keep) {
+        @JsonPropertyDescription("Number of backups to keep.") @Default("7") @Min(1) Integer keep,
+        @JsonPropertyDescription(
+                        "Object store to which every backup is uploaded; the claim is then a cache. Needs node image 1.3.0 or newer.")
+                @Nullable ObjectStoreSpec objectStore) {
     public BackupSpec {
         requireNonNull(schedule, "spec.backup.schedule");
         requireNonNull(claimName, "spec.backup.claimName");
         keep = requireNonNullElse(keep, 7);
+    }
+
+    /** Creates a spec for backups that stay on the claim. */
+    public BackupSpec(String schedule, String claimName, Integer keep) {
+        this(schedule, claimName, keep, null);
     }
 }

@@ -6,28 +6,40 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies the backup from which a new network is restored. */
 @ApiBlock
+@ValidationRule(
+        value = "has(self.claimName) != has(self.objectStore)",
+        message = "set either claimName or objectStore: a restore reads one of them")
 public record RestoreSpec(
         @JsonPropertyDescription("PersistentVolumeClaim that holds the backup.")
-                @Required
                 @Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
                 @Size(max = 253)
-                String claimName,
+                @Nullable String claimName,
         @JsonPropertyDescription(
-                        "Directory of the backup in the volume. Default: the newest backup of this chain.")
+                        "Directory of the backup in the volume or the object store. Default: the newest backup of this chain.")
                 @Pattern("^[-_A-Za-z0-9]+(/[-_A-Za-z0-9]+)*$")
                 @Size(max = 253)
                 @Nullable String folder,
         @JsonPropertyDescription(
                         "true: every masternode of the chain lost its data; the chain continues from the backup and later blocks are lost. false: other owners kept the chain running, and these masternodes catch up.")
                 @Required
-                Boolean rewind) {
+                Boolean rewind,
+        @JsonPropertyDescription("Object store that holds the backup, instead of claimName.")
+                @Nullable ObjectStoreSpec objectStore) {
     public RestoreSpec {
-        requireNonNull(claimName, "spec.restore.claimName");
+        if (objectStore == null) {
+            requireNonNull(claimName, "spec.restore.claimName");
+        }
         requireNonNull(rewind, "spec.restore.rewind");
+    }
+
+    /** Creates a spec that restores from a claim. */
+    public RestoreSpec(String claimName, @Nullable String folder, Boolean rewind) {
+        this(claimName, folder, rewind, null);
     }
 }

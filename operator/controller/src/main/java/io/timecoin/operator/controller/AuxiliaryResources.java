@@ -42,6 +42,7 @@ record AuxiliaryResources(
                     ConditionReason.VARIABLE_IGNORED,
                     ConditionReason.BACKUP_FAILED,
                     ConditionReason.BACKUP_OVERDUE,
+                    ConditionReason.CREDENTIALS_MISSING,
                     ConditionReason.FUNDING_SECRET_MISSING);
 
     /** Reconciles these resources with the spec and returns their conditions. */
@@ -83,7 +84,8 @@ record AuxiliaryResources(
     }
 
     private ScheduledBackups backups() {
-        return new ScheduledBackups(network, applier, stored, operator.clock().instant());
+        return new ScheduledBackups(
+                network, applier, stored, operator.ownImage(), operator.clock().instant());
     }
 
     private Optional<ConditionResult> report(Optional<BackupHealth> backups) {

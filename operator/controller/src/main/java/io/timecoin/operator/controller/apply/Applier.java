@@ -226,9 +226,14 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     }
 
     public List<Pod> podsOf(Job job) {
+        return podsWithLabel("batch.kubernetes.io/controller-uid", job.getMetadata().getUid());
+    }
+
+    /** Lists Pods of the network's namespace from the API server, which also has those that are not watched. */
+    public List<Pod> podsWithLabel(String label, String value) {
         return client.pods()
-                .inNamespace(job.getMetadata().getNamespace())
-                .withLabel("batch.kubernetes.io/controller-uid", job.getMetadata().getUid())
+                .inNamespace(network.getMetadata().getNamespace())
+                .withLabel(label, value)
                 .list()
                 .getItems();
     }

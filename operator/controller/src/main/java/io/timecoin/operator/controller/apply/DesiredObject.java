@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * <p>A live object is up to date if it has the same hash (no field was removed from the desired object) and still
  * contains every desired field (no drift). Fields that other managers own are ignored.
  */
-final class DesiredObject {
+public final class DesiredObject {
     private static final String NAME = "name";
 
     /** Fields that must match exactly: an extra label in a selector changes which Pods it selects. */
@@ -42,6 +42,11 @@ final class DesiredObject {
         hash = hash(tree);
     }
 
+    /** Returns a hash of a part of an object, such as a Pod spec, that does not depend on the order of its maps. */
+    public static String hashOf(Object part) {
+        return hash(tree(part));
+    }
+
     HasMetadata withHash() {
         HasMetadata copy = KUBERNETES.clone(object);
         SortedMap<String, String> annotations = new TreeMap<>(copy.getMetadata().getAnnotations());
@@ -55,7 +60,7 @@ final class DesiredObject {
                 && isSatisfied(tree(live), tree);
     }
 
-    private static JsonNode tree(HasMetadata object) {
+    private static JsonNode tree(Object object) {
         return KUBERNETES.convertValue(object, JsonNode.class);
     }
 

@@ -63,11 +63,11 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
     }
 
     /**
-     * Evaluates the status of the CronJob.
+     * Evaluates the status of the CronJob and of its Pods.
      *
      * @param failedBefore whether the stored condition reports a failed Job, which holds while the next one runs
      */
-    static BackupHealth of(CronJob backups, boolean failedBefore, Instant now) {
+    static BackupHealth of(CronJob backups, BackupPods pods, boolean failedBefore, Instant now) {
         CronJobStatus status =
                 Optional.ofNullable(backups.getStatus()).orElseGet(CronJobStatus::new);
         Optional<Instant> made =
@@ -79,9 +79,11 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
                         .map(Instant::parse)
                         .filter(made.orElse(Instant.MIN)::isBefore);
         ConditionType type = ConditionType.BACKED_UP;
-        String logs = "kubectl logs -l %s=backup".formatted(Labels.MASTERNODE);
-        if (unfinished.isPresent() && (status.getActive().isEmpty() || failedBefore)) {
-            String message = "the last backup Job failed: see " + logs;
+        String logs = "kubectl logs --all-containers -l %s=backup".formatted(Labels.MASTERNODE);
+        Optional<String> cause = pods.failure(made);
+        if (cause.isPresent()
+                || (unfinished.isPresent() && (status.getActive().isEmpty() || failedBefore))) {
+            String message = "the last backup Job failed: " + cause.orElse("see " + logs);
             return new BackupHealth(
                     ConditionResult.no(type, ConditionReason.BACKUP_FAILED, message), made);
         }
@@ -91,9 +93,14 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
                         .filter(due -> due.plus(GRACE).isBefore(now))
                         .filter(_ -> !Boolean.TRUE.equals(backups.getSpec().getSuspend()));
         if (missed.isPresent()) {
+            String advice =
+                    JobOutcome.unschedulable(pods.pods())
+                            .orElse(
+                                    "see kubectl describe cronjob %s, and %s"
+                                            .formatted(backups.getMetadata().getName(), logs));
             String message =
-                    "the backup that was due at %s has not completed: see kubectl describe cronjob %s, and %s"
-                            .formatted(missed.get(), backups.getMetadata().getName(), logs);
+                    "the backup that was due at %s has not completed: %s"
+                            .formatted(missed.get(), advice);
             return new BackupHealth(
                     ConditionResult.no(type, ConditionReason.BACKUP_OVERDUE, message), made);
         }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
 import io.timecoin.crds.v1alpha1.spec.RestoreSpec;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.operator.controller.apply.Applier;
@@ -27,11 +28,14 @@ import java.util.function.Function;
  *
  * <p>The Jobs run concurrently, so that the scheduler spreads them, and with them the volumes. A backup claim that only
  * one host can mount would pull them all to that host. Then only the first Job mounts it, and serves the data to the
- * others.
+ * others. From an object store, each Job downloads the backup itself.
  */
 public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier applier) {
     /** Access modes with which Pods on any host can mount a claim. */
     private static final Set<String> SHARED = Set.of("ReadWriteMany", "ReadOnlyMany");
+
+    /** Annotation of a Job with the versions of the object store's Secrets when it was created. */
+    private static final String SECRET_VERSIONS = "time-coin.io/secret-versions";
 
     /** Returns the restore of a network that has {@code spec.restore} and has never run. */
     public static Optional<BackupRestore> of(
@@ -59,7 +63,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
      * Advances the restore. It is skipped if a volume already existed, which may be newer than the backup.
      *
      * @param sets the planned StatefulSets of all masternodes
-     * @param image the operator's own, which transfers data between Pods; without it every Job mounts the backup claim
+     * @param image the operator's own, which transfers the data; without it every Job mounts the backup claim
      * @return a progress message; empty once the masternodes may start
      */
     public Optional<String> reconcile(List<StatefulSet> sets, Optional<String> image)
@@ -81,26 +85,61 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         if (left.isEmpty()) {
             return Optional.empty();
         }
+        if (spec.objectStore() == null) {
+            restoreFromClaim(left, image.filter(_ -> sets.size() > 1));
+        } else {
+            restoreFromStore(left, image, spec.objectStore());
+        }
+        return Optional.of(progress(sets.size(), left));
+    }
+
+    private String progress(int total, List<StatefulSet> left) {
+        List<String> waiting =
+                left.stream().map(set -> names().restoreJob(masternode(set))).toList();
+        String cause =
+                applier.read(Job.class, waiting.getFirst())
+                        .flatMap(job -> JobOutcome.unschedulable(applier.podsOf(job)))
+                        .map(text -> "; " + text)
+                        .orElse("");
+        return "%d of %d masternodes are restored, waiting for Jobs: %s%s"
+                .formatted(total - left.size(), total, MessageText.abbreviate(waiting), cause);
+    }
+
+    private void restoreFromStore(
+            List<StatefulSet> left, Optional<String> ownImage, ObjectStoreSpec store)
+            throws IncidentException {
+        String image = ownImage.orElseThrow(() -> failed(ObjectStoreAccess.IMAGE_UNKNOWN));
+        ObjectStoreAccess access = new ObjectStoreAccess(store);
+        Optional<String> missing = access.findMissing(applier, "spec.restore.objectStore");
+        if (missing.isPresent()) {
+            throw failed(missing.get());
+        }
+        String versions = access.secretVersions(applier);
+        restoreEach(
+                left,
+                set ->
+                        jobs().fromStore(set, image, store)
+                                .edit()
+                                .editMetadata()
+                                .addToAnnotations(SECRET_VERSIONS, versions)
+                                .endMetadata()
+                                .build());
+    }
+
+    private void restoreFromClaim(List<StatefulSet> left, Optional<String> image)
+            throws IncidentException {
         boolean isShared =
                 backupClaim().getSpec().getAccessModes().stream().anyMatch(SHARED::contains);
-        if (image.isEmpty() || isShared || sets.size() == 1) {
+        if (image.isEmpty() || isShared) {
             restoreEach(left, jobs()::direct);
         } else {
             restoreThroughFirst(left, image.get());
         }
-        return Optional.of(
-                "%d of %d masternodes are restored, waiting for Jobs: %s"
-                        .formatted(
-                                sets.size() - left.size(),
-                                sets.size(),
-                                MessageText.abbreviate(
-                                        left.stream()
-                                                .map(set -> names().restoreJob(masternode(set)))
-                                                .toList())));
     }
 
     private PersistentVolumeClaim backupClaim() throws IncidentException {
-        return applier.read(PersistentVolumeClaim.class, spec.claimName())
+        return Optional.ofNullable(spec.claimName())
+                .flatMap(name -> applier.read(PersistentVolumeClaim.class, name))
                 .orElseThrow(() ->
                         failed(
                                 "there is no PersistentVolumeClaim %s: correct spec.restore.claimName"
@@ -130,7 +169,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
             throws IncidentException {
         for (StatefulSet set : sets) {
             if (run(set, jobOf.apply(set))
-                    .filter(job -> NodeJobs.step(job) == RepairStep.SUCCEEDED)
+                    .filter(job -> JobOutcome.step(job) == RepairStep.SUCCEEDED)
                     .isPresent()) {
                 markRestored(set);
             }
@@ -139,6 +178,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
 
     /** The live Job, created with its claim if need be; empty while an outdated one is being replaced. */
     private Optional<Job> run(StatefulSet set, Job wanted) throws IncidentException {
+        wanted.getSpec().setTemplate(NodeJobs.withHash(wanted.getSpec().getTemplate()));
         Optional<Job> live = applier.read(wanted);
         if (live.isEmpty()) {
             applier.createOnce(claim(set));
@@ -146,20 +186,39 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         }
         Job job = live.get();
         applier.requireOwned(job);
-        if (!Labels.findAnnotation(job, Labels.REPAIR)
-                .equals(Labels.findAnnotation(wanted, Labels.REPAIR))) {
+        if (isOutdated(job, wanted)) {
             applier.delete(job);
             return Optional.empty();
         }
-        if (NodeJobs.step(job) == RepairStep.FAILED) {
+        Optional<String> failure = failure(job);
+        if (failure.isPresent()) {
             throw failed(
                     "%s was not restored: %s; correct spec.restore, or delete Job %s to retry"
                             .formatted(
-                                    masternode(set),
-                                    NodeJobs.failure(applier.podsOf(job)).orElse("its Job failed"),
-                                    job.getMetadata().getName()));
+                                    masternode(set), failure.get(), job.getMetadata().getName()));
         }
         return live;
+    }
+
+    /** A changed Secret retries a failed Job only, so that rotating credentials never interrupt a download. */
+    private static boolean isOutdated(Job live, Job wanted) {
+        boolean hasOldSecrets =
+                !Labels.findAnnotation(live, SECRET_VERSIONS)
+                        .equals(Labels.findAnnotation(wanted, SECRET_VERSIONS));
+        return !NodeJobs.hasSameHash(
+                        live.getSpec().getTemplate().getMetadata(),
+                        wanted.getSpec().getTemplate().getMetadata())
+                || (hasOldSecrets && JobOutcome.step(live) == RepairStep.FAILED);
+    }
+
+    private Optional<String> failure(Job job) {
+        RepairStep step = JobOutcome.step(job);
+        if (step == RepairStep.FAILED) {
+            return JobOutcome.failure(applier.podsOf(job)).or(() -> Optional.of("its Job failed"));
+        }
+        return step == RepairStep.RUNNING
+                ? JobOutcome.startFailure(applier.podsOf(job))
+                : Optional.empty();
     }
 
     private void markRestored(StatefulSet set) {

@@ -75,15 +75,21 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
         if (applier.read(Pod.class, cluster.names().pod(masternode)).isPresent()) {
             return new RepairStatus(text, RepairStep.WAITING, masternode + " to stop");
         }
-        Job job = applier.createOnce(NodeJobs.repair(network, text, request.get(), set.get()));
-        return status(text, job);
+        Job job =
+                NodeJobs.onVolume(network, cluster.names().repairJob(), request.get(), set.get())
+                        .edit()
+                        .editMetadata()
+                        .addToAnnotations(Labels.REPAIR, text)
+                        .endMetadata()
+                        .build();
+        return status(text, applier.createOnce(job));
     }
 
     private RepairStatus status(String request, Job job) {
-        RepairStep step = NodeJobs.step(job);
+        RepairStep step = JobOutcome.step(job);
         Optional<String> failure =
                 step == RepairStep.FAILED
-                        ? NodeJobs.failure(applier.podsOf(job))
+                        ? JobOutcome.failure(applier.podsOf(job))
                         : Optional.empty();
         String logs = "see kubectl logs job/" + cluster.names().repairJob();
         return new RepairStatus(request, step, failure.map(text -> text + "; ").orElse("") + logs);

@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
 import io.timecoin.crds.v1alpha1.spec.RestoreSpec;
+import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.controller.resources.Ports;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Builds the Jobs that fill a network's volumes from a backup. A volume is provisioned where its first Pod runs, so
@@ -27,7 +30,7 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
     /** Restores from the backup claim. */
     Job direct(StatefulSet set) {
         String folder = RepairRequest.BACKUPS + (spec.folder() == null ? "" : "/" + spec.folder());
-        return job(set, folder, spec.claimName());
+        return job(set, folder, Optional.ofNullable(spec.claimName()));
     }
 
     /**
@@ -39,11 +42,11 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
         Job job = direct(set);
         PodSpec pod = job.getSpec().getTemplate().getSpec();
         Container restore = pod.getContainers().getFirst();
-        VolumeMount data = mount(restore, Names.DATA_VOLUME);
+        VolumeMount data = NodeJobs.mount(restore, Names.DATA_VOLUME);
         pod.getInitContainers().add(restore);
         pod.setContainers(
                 List.of(
-                        transfer(
+                        NodeJobs.transfer(
                                         restore,
                                         image,
                                         BackupTransfer.SERVE,
@@ -73,21 +76,10 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
      * @param address of the source's Pod
      */
     Job fromSource(StatefulSet set, String image, String address) {
-        Job job = job(set, RepairRequest.BACKUPS, address);
-        PodSpec pod = job.getSpec().getTemplate().getSpec();
-        Container restore = pod.getContainers().getFirst();
-        pod.getVolumes()
-                .replaceAll(volume ->
-                        volume.getName().equals(NodeJobs.BACKUPS)
-                                ? new VolumeBuilder()
-                                        .withName(NodeJobs.BACKUPS)
-                                        .withNewEmptyDir()
-                                        .endEmptyDir()
-                                        .build()
-                                : volume);
-        pod.getInitContainers()
-                .add(
-                        transfer(
+        return downloading(
+                set,
+                (_, restore) ->
+                        NodeJobs.transfer(
                                         restore,
                                         image,
                                         BackupTransfer.FETCH,
@@ -95,25 +87,57 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
                                         Integer.toString(port()),
                                         token(),
                                         address)
-                                .withVolumeMounts(mount(restore, NodeJobs.BACKUPS))
+                                .withVolumeMounts(NodeJobs.mount(restore, NodeJobs.BACKUPS))
                                 .build());
+    }
+
+    /** Downloads the backup from an object store into an emptyDir, and restores from there. */
+    Job fromStore(StatefulSet set, String image, ObjectStoreSpec store) {
+        String genesis = Labels.findAnnotation(set, Labels.GENESIS).orElseThrow();
+        return downloading(
+                set,
+                (pod, restore) -> {
+                    ContainerBuilder download =
+                            NodeJobs.transfer(
+                                            restore,
+                                            image,
+                                            ObjectStoreCommand.DOWNLOAD,
+                                            RepairRequest.BACKUPS,
+                                            ObjectStoreCommand.GENESIS_HASH,
+                                            genesis)
+                                    .withVolumeMounts(NodeJobs.mount(restore, NodeJobs.BACKUPS));
+                    if (spec.folder() != null) {
+                        download.addToArgs(ObjectStoreCommand.FOLDER, spec.folder());
+                    }
+                    return new ObjectStoreAccess(store).grant(pod, download);
+                });
+    }
+
+    /** Builds a Job whose backup an init container downloads; that is built from the Pod and the node's container. */
+    private Job downloading(StatefulSet set, BiFunction<PodSpec, Container, Container> download) {
+        Job job = job(set, RepairRequest.BACKUPS, Optional.empty());
+        PodSpec pod = job.getSpec().getTemplate().getSpec();
+        Container restore = pod.getContainers().getFirst();
+        pod.getVolumes()
+                .add(
+                        new VolumeBuilder()
+                                .withName(NodeJobs.BACKUPS)
+                                .withNewEmptyDir()
+                                .endEmptyDir()
+                                .build());
+        restore.getVolumeMounts().add(NodeJobs.backupsMount());
+        pod.getInitContainers().add(download.apply(pod, restore));
         return job;
     }
 
-    /** Builds a restore Job. {@code origin} names the backup's source in the annotation that reveals outdated Jobs. */
-    private Job job(StatefulSet set, String folder, String origin) {
+    private Job job(StatefulSet set, String folder, Optional<String> claim) {
         String masternode = Labels.find(set, Labels.MASTERNODE).orElseThrow();
         List<String> command =
                 spec.rewind() ? List.of("restore", folder, "--rewind") : List.of("restore", folder);
-        String text = "%s %s of %s".formatted(masternode, String.join(" ", command), origin);
+        String name = new Names(network.getMetadata().getName()).restoreJob(masternode);
         Job job =
-                NodeJobs.repair(
-                        network,
-                        text,
-                        new RepairRequest(masternode, command, Optional.of(spec.claimName())),
-                        set);
-        job.getMetadata()
-                .setName(new Names(network.getMetadata().getName()).restoreJob(masternode));
+                NodeJobs.onVolume(
+                        network, name, new RepairRequest(masternode, command, claim), set);
 
         PodTemplateSpec ofMasternode = set.getSpec().getTemplate();
         PodTemplateSpec template = job.getSpec().getTemplate();
@@ -125,23 +149,6 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
                 .setTopologySpreadConstraints(
                         ofMasternode.getSpec().getTopologySpreadConstraints());
         return job;
-    }
-
-    private static ContainerBuilder transfer(Container restore, String image, String... arguments) {
-        return new ContainerBuilder()
-                .withName("transfer")
-                .withImage(image)
-                .withArgs(arguments)
-                .withResources(restore.getResources())
-                .withSecurityContext(restore.getSecurityContext())
-                .withTerminationMessagePolicy(restore.getTerminationMessagePolicy());
-    }
-
-    private static VolumeMount mount(Container container, String volume) {
-        return container.getVolumeMounts().stream()
-                .filter(mount -> mount.getName().equals(volume))
-                .findFirst()
-                .orElseThrow();
     }
 
     private int port() {

@@ -3,8 +3,10 @@ package io.timecoin.operator.controller.jobs;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.BackupSpec;
+import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
@@ -14,14 +16,20 @@ import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Reconciles the CronJob of {@code spec.backup}. Its failures are reported and never block the masternodes.
  *
  * @param before the stored status
+ * @param image the operator's own, which uploads the backups
  */
 public record ScheduledBackups(
-        TimeNetwork network, Applier applier, TimeNetworkStatus before, Instant now) {
+        TimeNetwork network,
+        Applier applier,
+        TimeNetworkStatus before,
+        Supplier<Optional<String>> image,
+        Instant now) {
     /**
      * Creates, repairs or deletes the CronJob; returns the backups' health if the spec enables them.
      *
@@ -32,48 +40,94 @@ public record ScheduledBackups(
         if (spec == null) {
             ConditionType.BACKED_UP
                     .findIn(before)
-                    .ifPresent(_ -> applier.deleteIfOwned(NodeJobs.backupsReference(network)));
+                    .ifPresent(_ -> applier.deleteIfOwned(BackupJobs.reference(network)));
             return Optional.empty();
         }
         if (stable.isEmpty()) {
             return Optional.of(BackupHealth.noneYet());
         }
+        BackupJobs jobs = new BackupJobs(network, spec);
+        BackupPods pods = BackupPods.read(applier, jobs);
+        Optional<CronJob> wanted =
+                cronJob(jobs, stable.get().pools().sequencedValues().getFirst(), pods);
+        if (wanted.isEmpty()) {
+            return observe();
+        }
         try {
-            PodTemplateSpec pool = stable.get().pools().sequencedValues().getFirst();
-            return Optional.of(
-                    evaluate(
-                            spec,
-                            applier.ensure(
-                                    NodeJobs.backups(network, spec, pool), Optional.empty())));
+            CronJob live = applier.ensure(wanted.get(), Optional.empty());
+            // A Job that waits for something since corrected would block all others until its
+            // deadline.
+            pods.outdatedWaitingJobs(wanted.get()).stream()
+                    .flatMap(name -> applier.read(Job.class, name).stream())
+                    .filter(job -> job.hasOwnerReferenceFor(live))
+                    .forEach(applier::delete);
+            return Optional.of(withPrerequisites(spec, evaluate(spec, live, pods)));
         } catch (IncidentException e) {
             return Optional.of(
                     BackupHealth.noneYet().with(e.incident().toCondition(ConditionType.BACKED_UP)));
         }
     }
 
+    /** Returns the desired CronJob; empty if it needs the operator's image, and that is unknown. */
+    private Optional<CronJob> cronJob(BackupJobs jobs, PodTemplateSpec pool, BackupPods pods) {
+        ObjectStoreSpec store = jobs.spec().objectStore();
+        return store == null
+                ? Optional.of(jobs.toClaim(pool))
+                : image.get().map(own -> jobs.toStore(pool, store, own, pods.hasUploadedTo(store)));
+    }
+
     /** Reports on backups without writing anything. */
     public Optional<BackupHealth> observe() {
         return Optional.ofNullable(network.getSpec().backup())
-                .map(spec ->
-                        applier.read(NodeJobs.backupsReference(network))
-                                .map(live -> evaluate(spec, live))
-                                .orElseGet(BackupHealth::noneYet));
+                .map(spec -> withPrerequisites(spec, observe(spec)));
     }
 
-    private BackupHealth evaluate(BackupSpec spec, CronJob live) {
+    private BackupHealth observe(BackupSpec spec) {
+        return applier.read(BackupJobs.reference(network))
+                .map(live ->
+                        evaluate(
+                                spec,
+                                live,
+                                BackupPods.read(applier, new BackupJobs(network, spec))))
+                .orElseGet(BackupHealth::noneYet);
+    }
+
+    private BackupHealth evaluate(BackupSpec spec, CronJob live, BackupPods pods) {
         boolean failedBefore =
                 ConditionType.BACKED_UP
                         .findIn(before)
                         .filter(ConditionReason.BACKUP_FAILED::matches)
                         .isPresent();
-        BackupHealth health = BackupHealth.of(live, failedBefore, now);
-        return applier.read(PersistentVolumeClaim.class, spec.claimName()).isPresent()
-                ? health
-                : health.with(
-                        ConditionResult.no(
-                                ConditionType.BACKED_UP,
-                                ConditionReason.CLAIM_MISSING,
-                                "there is no PersistentVolumeClaim %s: create it, or correct spec.backup.claimName"
-                                        .formatted(spec.claimName())));
+        BackupHealth health = BackupHealth.of(live, pods, failedBefore, now);
+        boolean isStoreNew =
+                spec.objectStore() != null && pods.hasBackedUpElsewhere(spec.objectStore());
+        return isStoreNew && health.result().reason() == ConditionReason.AS_EXPECTED
+                ? health.with(BackupHealth.noneYet().result())
+                : health;
+    }
+
+    /** Reports first what the next backup will lack. */
+    private BackupHealth withPrerequisites(BackupSpec spec, BackupHealth health) {
+        if (applier.read(PersistentVolumeClaim.class, spec.claimName()).isEmpty()) {
+            return health.with(
+                    no(
+                            ConditionReason.CLAIM_MISSING,
+                            "there is no PersistentVolumeClaim %s: create it, or correct spec.backup.claimName"
+                                    .formatted(spec.claimName())));
+        }
+        if (spec.objectStore() == null) {
+            return health;
+        }
+        if (image.get().isEmpty()) {
+            return health.with(no(ConditionReason.IMAGE_UNKNOWN, ObjectStoreAccess.IMAGE_UNKNOWN));
+        }
+        return new ObjectStoreAccess(spec.objectStore())
+                .findMissing(applier, "spec.backup.objectStore")
+                .map(missing -> health.with(no(ConditionReason.CREDENTIALS_MISSING, missing)))
+                .orElse(health);
+    }
+
+    private static ConditionResult no(ConditionReason reason, String message) {
+        return ConditionResult.no(ConditionType.BACKED_UP, reason, message);
     }
 }

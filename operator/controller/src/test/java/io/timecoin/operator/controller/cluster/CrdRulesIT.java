@@ -61,6 +61,10 @@ class CrdRulesIT {
                     "canary: 0 ~ canary: 1, promotion: Manual, strategy: AllAtOnce ~ a strategy other than AllAtOnce ~ canary: 1, soak: 0s, strategy: AllAtOnce",
                     "canary: 0 ~ progressDeadline: 10s ~ progressDeadline must be 1s or more and longer than gates.handshakes.stableFor ~ progressDeadline: 0h0m11s",
                     "rollout: {canary: 0} ~ `peers: [{address: \"seed:65536\"}]` ~ the port of a peer must be from 1 to 65535 ~ `peers: [{address: \"seed:65535\"}]`",
+                    "rollout: {canary: 0} ~ restore: {rewind: true} ~ set either claimName or objectStore ~ restore: {rewind: true, objectStore: {url: 's3://b'}}",
+                    "rollout: {canary: 0} ~ restore: {rewind: true, claimName: a, objectStore: {url: 's3://b'}} ~ set either claimName or objectStore ~ restore: {rewind: true, claimName: a}",
+                    "rollout: {canary: 0} ~ backup: {schedule: a, claimName: a, objectStore: {url: 's3://b/../c'}} ~ url must be s3://bucket or s3://bucket/prefix ~ backup: {schedule: a, claimName: a, objectStore: {url: 's3://b/v1.0/c/'}}",
+                    "rollout: {canary: 0} ~ restore: {rewind: true, objectStore: {url: 's3://b', endpoint: 'https://me:pw@s3.example'}} ~ endpoint must be a URL without credentials ~ restore: {rewind: true, objectStore: {url: 's3://b', endpoint: 'http://[::1]:9000'}}",
                     "canary: 0 ~ `gates: {interval: 99ms}` ~ interval must be from 100ms to 10m ~ `gates: {interval: 100ms}`",
                     "canary: 0} ~ `canary: 0}\n  rpc: {service: {loadBalancerSourceRanges: [10.0.0.0/8]}}` ~ loadBalancerSourceRanges needs type LoadBalancer ~ `canary: 0}\n  rpc: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8]}}`",
                     "name: rules, ~ `name: a-name-that-is-much-too-long-for-what-is-to-be-named-after-it,` ~ names a StatefulSet and may have 52 characters at most ~ `name: a-name-of-forty-four-characters-which-fits-i,`");

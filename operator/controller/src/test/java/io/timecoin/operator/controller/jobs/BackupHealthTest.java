@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupHealthTest {
     private static final String MADE = "2026-11-01T03:00:09Z";
+    private static final BackupPods NO_PODS = new BackupPods(List.of());
 
     private static CronJob backups(String schedule, String lastScheduled, int active) {
         return new CronJobBuilder()
@@ -33,7 +35,10 @@ class BackupHealthTest {
     }
 
     private static String reason(CronJob backups, String now) {
-        return BackupHealth.of(backups, false, Instant.parse(now)).result().reason().text();
+        return BackupHealth.of(backups, NO_PODS, false, Instant.parse(now))
+                .result()
+                .reason()
+                .text();
     }
 
     @ParameterizedTest
@@ -67,7 +72,7 @@ class BackupHealthTest {
         Instant limit = due.plus(BackupHealth.GRACE);
 
         assertThat(reason(idle, limit.toString())).isEqualTo("AsExpected");
-        BackupHealth late = BackupHealth.of(idle, false, limit.plusSeconds(1));
+        BackupHealth late = BackupHealth.of(idle, NO_PODS, false, limit.plusSeconds(1));
         assertThat(late.result().message()).contains("due at " + due);
         assertThat(late.lastSuccess()).contains(Instant.parse(MADE));
     }

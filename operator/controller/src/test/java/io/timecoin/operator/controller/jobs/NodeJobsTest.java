@@ -29,7 +29,8 @@ class NodeJobsTest {
                         """);
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
-        CronJob backups = NodeJobs.backups(network, new BackupSpec("@daily", "backups", 7), pool);
+        CronJob backups =
+                new BackupJobs(network, new BackupSpec("@daily", "backups", 7)).toClaim(pool);
 
         ObjectMeta pod = backups.getSpec().getJobTemplate().getSpec().getTemplate().getMetadata();
         assertThat(pod.getLabels()).isEqualTo(Map.of("team", "pay", Labels.MASTERNODE, "backup"));

@@ -103,7 +103,9 @@ public enum ConditionReason {
     BACKUP_OVERDUE("BackupOverdue"),
     /** The PersistentVolumeClaim for the backups does not exist. */
     CLAIM_MISSING("ClaimMissing"),
-    /** The operator cannot read its own image, which the console runs. */
+    /** A Secret or service account for the object store is missing or incomplete. */
+    CREDENTIALS_MISSING("CredentialsMissing"),
+    /** The operator cannot read its own image, which the console and the uploads of backups run. */
     IMAGE_UNKNOWN("ImageUnknown"),
     /** The console's Pod is not ready. */
     NOT_READY("NotReady"),

@@ -1,0 +1,131 @@
+package io.timecoin.operator.controller.jobs;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.BackupSpec;
+import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
+import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
+import io.timecoin.operator.controller.resources.Metadata;
+import io.timecoin.operator.controller.resources.RpcVolumes;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Builds the CronJob that fetches the chain as a peer, without a masternode's key or volume. */
+record BackupJobs(TimeNetwork network, BackupSpec spec) {
+    /** Placeholder masternode name for Pods that belong to no masternode. */
+    static final String NO_MASTERNODE = "backup";
+
+    /** Deadline of a backup Job, so that a hung one cannot block the next; blocks already fetched are kept. */
+    private static final Duration DEADLINE = Duration.ofHours(6);
+
+    /** Length of the UID prefix that distinguishes networks of the same name. */
+    private static final int UID_DIGITS = 8;
+
+    /** Returns the CronJob with metadata only, for lookups. */
+    static CronJob reference(TimeNetwork network) {
+        String name = network.getMetadata().getName();
+        return new CronJobBuilder()
+                .withMetadata(
+                        Metadata.owned(network, new Names(name).backups(), Labels.ofNetwork(name)))
+                .build();
+    }
+
+    /** Returns the archive directory. A recreated network gets its own, so it leaves its predecessor's backups alone. */
+    String archive() {
+        return "%s/%s-%s"
+                .formatted(
+                        RepairRequest.BACKUPS,
+                        network.getMetadata().getName(),
+                        network.getMetadata().getUid().substring(0, UID_DIGITS));
+    }
+
+    /** Keeps the backups on the claim. */
+    CronJob toClaim(PodTemplateSpec pool) {
+        return cronJob(archiving(pool, spec.keep()));
+    }
+
+    /**
+     * Uploads each backup from the claim. The upload runs last, so the Job succeeds only if it does.
+     *
+     * @param image the operator's own
+     * @param hasUploaded whether the store is known to have a backup; until then the claim keeps all of its own
+     */
+    CronJob toStore(
+            PodTemplateSpec pool, ObjectStoreSpec store, String image, boolean hasUploaded) {
+        PodTemplateSpec template = archiving(pool, hasUploaded ? 1 : spec.keep());
+        PodSpec pod = template.getSpec();
+        Container node = pod.getContainers().getFirst();
+        ContainerBuilder upload =
+                NodeJobs.transfer(
+                                node,
+                                image,
+                                ObjectStoreCommand.UPLOAD,
+                                archive(),
+                                ObjectStoreCommand.KEEP,
+                                spec.keep().toString())
+                        .withVolumeMounts(
+                                NodeJobs.mount(node, NodeJobs.BACKUPS)
+                                        .edit()
+                                        .withReadOnly(true)
+                                        .build());
+        pod.getInitContainers().add(node);
+        pod.setContainers(List.of(new ObjectStoreAccess(store).grant(pod, upload)));
+        return cronJob(template);
+    }
+
+    private PodTemplateSpec archiving(PodTemplateSpec pool, int keep) {
+        List<String> command = List.of("archive", archive(), "--keep", Integer.toString(keep));
+        PodTemplateSpec template =
+                NodeJobs.template(
+                        pool,
+                        new RepairRequest(NO_MASTERNODE, command, Optional.of(spec.claimName())));
+        removeVolumes(
+                template.getSpec(),
+                Set.of(
+                        Names.DATA_VOLUME,
+                        Names.KEY_VOLUME,
+                        RpcVolumes.CLIENT_TOKENS,
+                        RpcVolumes.TLS));
+        return template;
+    }
+
+    private CronJob cronJob(PodTemplateSpec template) {
+        return reference(network)
+                .edit()
+                .withNewSpec()
+                .withSchedule(spec.schedule())
+                .withTimeZone("Etc/UTC")
+                .withConcurrencyPolicy("Forbid")
+                .withSuspend(network.getSpec().hibernated())
+                .withSuccessfulJobsHistoryLimit(1)
+                .withNewJobTemplate()
+                .withNewSpec()
+                .withBackoffLimit(1)
+                .withActiveDeadlineSeconds(DEADLINE.toSeconds())
+                .withTemplate(NodeJobs.withHash(template))
+                .endSpec()
+                .endJobTemplate()
+                .endSpec()
+                .build();
+    }
+
+    /** Removes the volumes, their mounts, and the init containers that mount them. */
+    private static void removeVolumes(PodSpec pod, Set<String> names) {
+        Predicate<VolumeMount> isGone = mount -> names.contains(mount.getName());
+        pod.getVolumes().removeIf(volume -> names.contains(volume.getName()));
+        pod.getInitContainers()
+                .removeIf(other -> other.getVolumeMounts().stream().anyMatch(isGone));
+        pod.getContainers().forEach(node -> node.getVolumeMounts().removeIf(isGone));
+    }
+}
