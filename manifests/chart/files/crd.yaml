@@ -70,6 +70,57 @@ spec:
                     description: Number of backups to keep.
                     minimum: 1.0
                     type: integer
+                  objectStore:
+                    description: Object store to which every backup is uploaded; the
+                      claim is then a cache. Needs node image 1.2.0 or newer.
+                    properties:
+                      caSecret:
+                        description: Secret with ca.crt, the certificate authorities
+                          to trust instead of the public ones.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      credentialsSecret:
+                        description: 'Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY
+                          and optionally AWS_SESSION_TOKEN. Default: the workload
+                          identity of the Pod.'
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      endpoint:
+                        description: 'URL of the server, such as https://s3.example:9000.
+                          Default: Amazon S3.'
+                        maxLength: 512
+                        type: string
+                      region:
+                        description: 'Region of the bucket. Default: that of the workload
+                          identity, or us-east-1.'
+                        maxLength: 63
+                        pattern: ^[-_A-Za-z0-9]+$
+                        type: string
+                      serviceAccountName:
+                        description: 'Service account of the Jobs, for workload identity.
+                          Default: that of the pool.'
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      url:
+                        description: Bucket and optional prefix, such as s3://backups/testnet.
+                          The bucket must exist.
+                        maxLength: 512
+                        type: string
+                    required:
+                    - url
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .url
+                      message: url must be s3://bucket or s3://bucket/prefix, in letters,
+                        digits and - _ . =
+                      rule: self.url.matches('^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$')
+                    - fieldPath: .endpoint
+                      message: endpoint must be a URL without credentials, such as
+                        https://s3.example:9000
+                      rule: '!has(self.endpoint) || self.endpoint.matches(r''^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$'')'
                   schedule:
                     description: Cron schedule in UTC, such as 0 3 * * * or @hourly.
                     maxLength: 128
@@ -1505,11 +1556,61 @@ spec:
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
                   folder:
-                    description: 'Directory of the backup in the volume. Default:
-                      the newest backup of this chain.'
+                    description: 'Directory of the backup in the volume or the object
+                      store. Default: the newest backup of this chain.'
                     maxLength: 253
                     pattern: ^[-_A-Za-z0-9]+(/[-_A-Za-z0-9]+)*$
                     type: string
+                  objectStore:
+                    description: Object store that holds the backup, instead of claimName.
+                    properties:
+                      caSecret:
+                        description: Secret with ca.crt, the certificate authorities
+                          to trust instead of the public ones.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      credentialsSecret:
+                        description: 'Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY
+                          and optionally AWS_SESSION_TOKEN. Default: the workload
+                          identity of the Pod.'
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      endpoint:
+                        description: 'URL of the server, such as https://s3.example:9000.
+                          Default: Amazon S3.'
+                        maxLength: 512
+                        type: string
+                      region:
+                        description: 'Region of the bucket. Default: that of the workload
+                          identity, or us-east-1.'
+                        maxLength: 63
+                        pattern: ^[-_A-Za-z0-9]+$
+                        type: string
+                      serviceAccountName:
+                        description: 'Service account of the Jobs, for workload identity.
+                          Default: that of the pool.'
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      url:
+                        description: Bucket and optional prefix, such as s3://backups/testnet.
+                          The bucket must exist.
+                        maxLength: 512
+                        type: string
+                    required:
+                    - url
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .url
+                      message: url must be s3://bucket or s3://bucket/prefix, in letters,
+                        digits and - _ . =
+                      rule: self.url.matches('^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$')
+                    - fieldPath: .endpoint
+                      message: endpoint must be a URL without credentials, such as
+                        https://s3.example:9000
+                      rule: '!has(self.endpoint) || self.endpoint.matches(r''^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$'')'
                   rewind:
                     description: 'true: every masternode of the chain lost its data;
                       the chain continues from the backup and later blocks are lost.
@@ -1517,9 +1618,12 @@ spec:
                       catch up.'
                     type: boolean
                 required:
-                - claimName
                 - rewind
                 type: object
+                x-kubernetes-validations:
+                - message: 'set either claimName or objectStore: a restore reads one
+                    of them'
+                  rule: has(self.claimName) != has(self.objectStore)
               rollout:
                 default:
                   strategy: Parallel

@@ -27,7 +27,7 @@ public record BackupSpec(
                 String claimName,
         @JsonPropertyDescription("Number of backups to keep.") @Default("7") @Min(1) Integer keep,
         @JsonPropertyDescription(
-                        "Object store to which every backup is uploaded; the claim is then a cache. Needs node image 1.3.0 or newer.")
+                        "Object store to which every backup is uploaded; the claim is then a cache. Needs node image 1.2.0 or newer.")
                 @Nullable ObjectStoreSpec objectStore) {
     public BackupSpec {
         requireNonNull(schedule, "spec.backup.schedule");
