@@ -55,6 +55,9 @@ class CrdRulesIT {
                     "replicas: 2 ~ replicas: 1000 ~ a network may have 1000 masternodes at most ~ replicas: 999",
                     "name: free ~ name: gold ~ names of pools must be unique ~ name: silver",
                     "replicas: 2 ~ `replicas: 2, rewardAddress: TIME1111111111111111111111111111111111` ~ rewardAddress begins with TIME0 on Testnet and with TIME1 on Mainnet ~ `replicas: 2, rewardAddress: TIME0111111111111111111111111111111111`",
+                    "replicas: 2 ~ `replicas: 2, collateralAddress: TIME1111111111111111111111111111111111` ~ collateralAddress begins with TIME0 on Testnet and with TIME1 on Mainnet ~ `replicas: 2, collateralAddress: TIME0111111111111111111111111111111111`",
+                    "replicas: 2 ~ `replicas: 2, collateralAddress: TIME0ChangeThisToYourAddressXXXXZHmUky` ~ nobody has the key of this placeholder ~ `replicas: 2, collateralAddress: TIME0111111111111111111111111111111111`",
+                    "tier: Bronze ~ `tier: Free, collateralAddress: TIME0111111111111111111111111111111111` ~ tiers None and Free lock no collateral ~ `tier: Bronze, collateralAddress: TIME0111111111111111111111111111111111`",
                     "canary: 0 ~ maxUnavailable: 0% ~ `maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%` ~ maxUnavailable: 25%",
                     "canary: 0 ~ canary: 0, soak: 30m ~ soak and promotion: Manual hold a rollout at its canaries ~ canary: 1, soak: 30m",
                     "canary: 0 ~ canary: 0, promotion: Manual ~ set canary to 1 or more ~ canary: 1, promotion: Manual",
@@ -111,6 +114,7 @@ class CrdRulesIT {
                     "blockInterval: 2s ~ `blockInterval: 2s, fundingSecret: coins` ~ fundingSecret cannot change once the network exists",
                     "tier: Gold ~ tier: Silver ~ tier of a pool cannot change",
                     "tier: Gold ~ `tier: Gold, rewardAddress: TIME0111111111111111111111111111111111` ~ rewardAddress of a pool cannot change",
+                    "tier: Gold ~ `tier: Gold, collateralAddress: TIME0111111111111111111111111111111111` ~ collateralAddress of a pool cannot be added",
                     "size: 10Gi ~ size: 9Gi ~ storage size of a pool may grow, not shrink",
                     "size: 10Gi ~ `size: 10Gi, storageClassName: fast` ~ storageClassName of a pool cannot change");
 
