@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Uploads a backup, then applies the {@link Retention}.
+ * Uploads a backup, then applies the {@link BackupRetention}.
  *
  * @param abandonedAfter how long after its last write an upload without a manifest is deleted
  */
@@ -33,7 +33,7 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
                 "%s: uploaded the backup up to height %s"
                         .formatted(folder.url(name), made.height());
         try {
-            Retention retention = retain(made, keep);
+            BackupRetention retention = retain(made, keep);
             return "%s; deleted %s, marked %s as dropped"
                     .formatted(result, retention.delete().size(), retention.drop().size());
         } catch (ObjectStoreException e) {
@@ -66,13 +66,13 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
         }
     }
 
-    private Retention retain(Finished made, int keep) throws IOException {
+    private BackupRetention retain(Finished made, int keep) throws IOException {
         List<StoredBackup> others =
                 folder.backups().stream()
                         .filter(other -> !other.name().equals(made.name()))
                         .toList();
-        Retention retention =
-                Retention.plan(
+        BackupRetention retention =
+                BackupRetention.plan(
                         made,
                         others,
                         keep,

@@ -12,19 +12,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A backup's name has one letter for each of its blocks, and a digit if names must differ. */
-class RetentionTest {
+class BackupRetentionTest {
     private static final Instant NOW = Instant.parse("2026-11-01T03:00:00Z");
 
     @Test
     void theLowestBackupsBeyondKeepAreDeleted() {
         assertThat(plan("abcd", 2, backup("ab"), backup("abc"), backup("a")))
-                .isEqualTo(new Retention(List.of(), List.of("ab", "a")));
+                .isEqualTo(new BackupRetention(List.of(), List.of("ab", "a")));
     }
 
     @Test
     void aHigherBackupOfTheSameBranchIsNeverDeleted() {
         assertThat(plan("ab", 1, backup("abcd"), backup("abc"), backup("a")))
-                .isEqualTo(new Retention(List.of(), List.of("a")));
+                .isEqualTo(new BackupRetention(List.of(), List.of("a")));
     }
 
     @Test
@@ -35,7 +35,7 @@ class RetentionTest {
 
     @Test
     void damagedBackupsNeitherCountNorAreDeleted() {
-        Retention retention =
+        BackupRetention retention =
                 plan(
                         "abcd",
                         2,
@@ -44,26 +44,26 @@ class RetentionTest {
                         damaged("a"),
                         new Unreadable("u", "is damaged", false));
 
-        assertThat(retention).isEqualTo(new Retention(List.of(), List.of()));
+        assertThat(retention).isEqualTo(new BackupRetention(List.of(), List.of()));
     }
 
     @Test
     void aRewindDropsTheHigherAndLowerBackupsOfTheOldBranch() {
         assertThat(plan("aXY", 7, backup("a"), backup("ab"), backup("abcd"), damaged("abc")))
-                .isEqualTo(new Retention(List.of("ab", "abcd", "abc"), List.of()));
+                .isEqualTo(new BackupRetention(List.of("ab", "abcd", "abc"), List.of()));
     }
 
     @Test
     void theHighestBackupOfEachDroppedBranchStays() {
         assertThat(plan("aXYZW", 1, dropped("ab"), dropped("abcd"), dropped("aMN"), dropped("aM")))
-                .isEqualTo(new Retention(List.of(), List.of("ab", "aM")));
+                .isEqualTo(new BackupRetention(List.of(), List.of("ab", "aM")));
     }
 
     @Test
     void onlyAnUploadThatWasIdleForADayIsAbandoned() {
         Instant limit = NOW.minus(Upload.ABANDONED_AFTER);
 
-        Retention retention =
+        BackupRetention retention =
                 plan(
                         "a",
                         1,
@@ -74,8 +74,8 @@ class RetentionTest {
         assertThat(retention.delete()).containsExactly("idle");
     }
 
-    private static Retention plan(String made, int keep, StoredBackup... others) {
-        return Retention.plan(
+    private static BackupRetention plan(String made, int keep, StoredBackup... others) {
+        return BackupRetention.plan(
                 backup(made),
                 List.of(others),
                 keep,

@@ -15,14 +15,14 @@ import java.util.function.BiPredicate;
  * @param drop the backups to mark as dropped
  * @param delete the backups and abandoned uploads to delete
  */
-record Retention(List<String> drop, List<String> delete) {
+record BackupRetention(List<String> drop, List<String> delete) {
     /**
      * Decides from the state of the store.
      *
      * @param keep how many backups to retain, including the new one
      * @param conflict whether two backups, the higher one first, are on different branches
      */
-    static Retention plan(
+    static BackupRetention plan(
             Finished made,
             List<StoredBackup> others,
             int keep,
@@ -66,7 +66,7 @@ record Retention(List<String> drop, List<String> delete) {
                 delete.add(backup.name());
             }
         }
-        return new Retention(List.copyOf(drop), List.copyOf(delete));
+        return new BackupRetention(List.copyOf(drop), List.copyOf(delete));
     }
 
     /** The block hashes of a damaged backup may be missing, so a higher one is left for its owner to judge. */
