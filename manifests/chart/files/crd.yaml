@@ -88,9 +88,10 @@ spec:
                         pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                         type: string
                       endpoint:
-                        description: 'URL of the server, such as https://s3.example:9000.
-                          Default: Amazon S3.'
+                        description: 'URL of the server, such as https://s3.example:9000,
+                          without credentials. Default: Amazon S3.'
                         maxLength: 512
+                        pattern: ^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$
                         type: string
                       region:
                         description: 'Region of the bucket. Default: that of the workload
@@ -108,19 +109,11 @@ spec:
                         description: Bucket and optional prefix, such as s3://backups/testnet.
                           The bucket must exist.
                         maxLength: 512
+                        pattern: ^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$
                         type: string
                     required:
                     - url
                     type: object
-                    x-kubernetes-validations:
-                    - fieldPath: .url
-                      message: url must be s3://bucket or s3://bucket/prefix, in letters,
-                        digits and - _ . =
-                      rule: self.url.matches('^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$')
-                    - fieldPath: .endpoint
-                      message: endpoint must be a URL without credentials, such as
-                        https://s3.example:9000
-                      rule: '!has(self.endpoint) || self.endpoint.matches(r''^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$'')'
                   schedule:
                     description: Cron schedule in UTC, such as 0 3 * * * or @hourly.
                     maxLength: 128
@@ -1578,9 +1571,10 @@ spec:
                         pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                         type: string
                       endpoint:
-                        description: 'URL of the server, such as https://s3.example:9000.
-                          Default: Amazon S3.'
+                        description: 'URL of the server, such as https://s3.example:9000,
+                          without credentials. Default: Amazon S3.'
                         maxLength: 512
+                        pattern: ^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$
                         type: string
                       region:
                         description: 'Region of the bucket. Default: that of the workload
@@ -1598,19 +1592,11 @@ spec:
                         description: Bucket and optional prefix, such as s3://backups/testnet.
                           The bucket must exist.
                         maxLength: 512
+                        pattern: ^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$
                         type: string
                     required:
                     - url
                     type: object
-                    x-kubernetes-validations:
-                    - fieldPath: .url
-                      message: url must be s3://bucket or s3://bucket/prefix, in letters,
-                        digits and - _ . =
-                      rule: self.url.matches('^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$')
-                    - fieldPath: .endpoint
-                      message: endpoint must be a URL without credentials, such as
-                        https://s3.example:9000
-                      rule: '!has(self.endpoint) || self.endpoint.matches(r''^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$'')'
                   rewind:
                     description: 'true: every masternode of the chain lost its data;
                       the chain continues from the backup and later blocks are lost.

@@ -6,30 +6,22 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
-import io.fabric8.generator.annotation.ValidationRule;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
 /** Locates backups in an S3-compatible object store, and names the credentials for it. */
 @ApiBlock
-@ValidationRule(
-        value =
-                "self.url.matches('^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$')",
-        fieldPath = ".url",
-        message = "url must be s3://bucket or s3://bucket/prefix, in letters, digits and - _ . =")
-@ValidationRule(
-        value =
-                "!has(self.endpoint) || self.endpoint.matches(r'^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\\[[0-9A-Fa-f:]+\\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$')",
-        fieldPath = ".endpoint",
-        message = "endpoint must be a URL without credentials, such as https://s3.example:9000")
 public record ObjectStoreSpec(
         @JsonPropertyDescription(
                         "Bucket and optional prefix, such as s3://backups/testnet. The bucket must exist.")
                 @Required
+                @Pattern("^s3://[A-Za-z0-9][-_.A-Za-z0-9]*(/[-_=A-Za-z0-9][-_.=A-Za-z0-9]*)*/?$")
                 @Size(max = 512)
                 String url,
         @JsonPropertyDescription(
-                        "URL of the server, such as https://s3.example:9000. Default: Amazon S3.")
+                        "URL of the server, such as https://s3.example:9000, without credentials. Default: Amazon S3.")
+                @Pattern(
+                        "^https?://([A-Za-z0-9][-.A-Za-z0-9]*|\\[[0-9A-Fa-f:]+\\])(:[0-9]{1,5})?(/[-_.A-Za-z0-9]+)*/?$")
                 @Size(max = 512)
                 @Nullable String endpoint,
         @JsonPropertyDescription(
