@@ -9,6 +9,7 @@ import io.timecoin.operator.controller.OperatorMain;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -259,7 +260,7 @@ class ObjectStoreIT {
     @Test
     void aResponseThatBreaksOffIsRetriedAndALocalFailureIsNot() throws IOException {
         AtomicInteger requests = new AtomicInteger();
-        HttpServer flaky = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer flaky = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         flaky.createContext(
                 "/",
                 exchange -> {
