@@ -22,8 +22,6 @@ public final class JsonRpc {
     /** Maximum calls per batch: enough for a page of blocks, and well within the response timeout. */
     static final int MAX_BATCH = 100;
 
-    private static final String TOO_MANY = "too many calls from this client: wait and try again";
-
     private final Map<String, Method> methods = new LinkedHashMap<>();
 
     public JsonRpc(List<Method> methods) {
@@ -58,17 +56,12 @@ public final class JsonRpc {
         }
         JsonRpcVersion version = JsonRpcVersion.of(request).orElse(JsonRpcVersion.V2);
         if (!budget.take(request.isArray() ? Math.min(request.size(), MAX_BATCH) : 1)) {
-            // Each call of a batch gets its own error: a WebSocket client cannot match one without
-            // an ID.
-            return request.isArray()
-                    ? batch(
+            return Optional.of(
+                    failure(
                             version,
-                            request,
-                            (_, _) -> {
-                                throw new CallException(ErrorCode.LIMIT_EXCEEDED, TOO_MANY);
-                            })
-                    : Optional.of(
-                            failure(version, idOf(request), ErrorCode.LIMIT_EXCEEDED, TOO_MANY));
+                            idOf(request),
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "too many calls from this client: wait and try again"));
         }
         return request.isArray()
                 ? batch(version, request, invoker)

@@ -260,7 +260,8 @@ class ObjectStoreIT {
     @Test
     void aResponseThatBreaksOffIsRetriedAndALocalFailureIsNot() throws IOException {
         AtomicInteger requests = new AtomicInteger();
-        HttpServer flaky = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer flaky =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         flaky.createContext(
                 "/",
                 exchange -> {
