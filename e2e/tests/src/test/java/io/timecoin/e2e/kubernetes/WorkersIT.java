@@ -126,9 +126,7 @@ class WorkersIT {
     @Test
     @Order(3)
     void aCanaryIsHeldAndPromotedInWavesAndNoCallToTheRpcNodesFails() throws Exception {
-        network.apply(network.yaml("Delete").replace("  rollout:\n", RPC_POOL_AND_HOLD));
-        network.await("with its RPC nodes", status -> TestNetwork.ready(status) == 6);
-        network.awaitComplete();
+        addRpcNodes();
 
         try (PayingClient client = clientOfRpcNodes()) {
             client.start();
@@ -153,6 +151,8 @@ class WorkersIT {
     @Order(4)
     void aHeldCanaryThatStartsToCrashIsRolledBackAndClientsAreStillServed() throws Exception {
         cluster.load(List.of(SharedImages.archive(CRASHING_NODE, Map.of())));
+        TimeNetworkStatus before = addRpcNodes();
+        String stableImage = requireNonNull(before.stable()).image();
         try (PayingClient client = clientOfRpcNodes()) {
             client.start();
             holdAtCanary(CRASHING_NODE);
@@ -167,14 +167,25 @@ class WorkersIT {
                         killCanaries();
                         return step(status) != RolloutStep.UPGRADING;
                     });
+            assertThat(step(network.status())).isNotEqualTo(RolloutStep.PAUSED);
+            network.patch("{\"spec\": {\"rollout\": {\"progressDeadline\": null}}}");
             TimeNetworkStatus after =
                     network.await("rolled back", status -> step(status) == RolloutStep.ROLLED_BACK);
             client.awaitMorePayments(10);
 
-            assertThat(after.version()).isEqualTo("1.2.1");
-            assertThat(network.pods()).extracting(WorkersIT::image).containsOnly(Images.NEXT_NODE);
+            assertThat(after.version()).isEqualTo(before.version());
+            assertThat(network.pods()).extracting(WorkersIT::image).containsOnly(stableImage);
         }
         network.assertOneHash();
+    }
+
+    /** Does nothing if an earlier test has added them. */
+    private TimeNetworkStatus addRpcNodes() {
+        if (network.pods().size() == TestNetwork.MASTERNODES.size()) {
+            network.apply(network.yaml("Delete").replace("  rollout:\n", RPC_POOL_AND_HOLD));
+        }
+        network.await("with its RPC nodes", status -> TestNetwork.ready(status) == 6);
+        return network.awaitComplete();
     }
 
     private RolloutStatus holdAtCanary(String image) {

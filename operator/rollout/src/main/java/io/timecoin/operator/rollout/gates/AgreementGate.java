@@ -44,8 +44,7 @@ final class AgreementGate implements Gate {
         boolean common = false;
         for (List<ReportedBlock> shown : byHeight.values()) {
             common |= shown.size() == answers;
-            Verdict verdict =
-                    GateContext.firstProblem(shown, other -> compare(shown.getFirst(), other));
+            Verdict verdict = GateContext.worst(shown, other -> compare(shown.getFirst(), other));
             if (verdict instanceof Verdict.Fail fail && fail.permanent()) {
                 return verdict;
             }

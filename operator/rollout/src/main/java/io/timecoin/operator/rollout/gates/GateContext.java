@@ -146,9 +146,9 @@ public record GateContext(
         return baseline.map(from -> Duration.between(from.at(), now)).orElse(Duration.ZERO);
     }
 
-    /** Applies a check to each checked masternode, and returns the first verdict that does not pass. */
+    /** Applies a check to each checked masternode, and returns the worst verdict. */
     Verdict checkEach(Function<Masternode, Verdict> gate) {
-        return firstProblem(members(), gate);
+        return worst(members(), gate);
     }
 
     /** Like {@link #checkEach}, for the masternodes' statuses; a missing status gives an unknown verdict. */
@@ -165,12 +165,22 @@ public record GateContext(
                 network.isVoter(masternode) ? gate.check(masternode, status) : Verdict.pass());
     }
 
-    static <T> Verdict firstProblem(List<T> subjects, Function<T, Verdict> gate) {
+    /** Returns the first of the worst verdicts, so that a silent masternode never hides the failure of another. */
+    static <T> Verdict worst(List<T> subjects, Function<T, Verdict> gate) {
         return subjects.stream()
                 .map(gate)
-                .filter(verdict -> !(verdict instanceof Verdict.Pass))
-                .findFirst()
-                .orElse(Verdict.pass());
+                .reduce(
+                        Verdict.pass(),
+                        (worst, next) -> severity(next) > severity(worst) ? next : worst);
+    }
+
+    private static int severity(Verdict verdict) {
+        return switch (verdict) {
+            case Verdict.Pass() -> 0;
+            case Verdict.Blocked _ -> 1;
+            case Verdict.Unknown _ -> 2;
+            case Verdict.Fail fail -> fail.permanent() ? 4 : 3;
+        };
     }
 
     private static Verdict noResponse(Masternode masternode) {

@@ -28,7 +28,7 @@ final class MembershipGate implements Gate {
                     "%s counts %d active masternodes, expected %d"
                             .formatted(first.get().name(), counted, mesh.size()));
         }
-        return GateContext.firstProblem(
+        return GateContext.worst(
                 mesh,
                 other ->
                         active(context, other)

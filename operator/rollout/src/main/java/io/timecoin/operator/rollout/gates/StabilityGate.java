@@ -44,7 +44,7 @@ final class StabilityGate implements Gate {
 
     private static Verdict checkLinks(
             GateContext context, Masternode masternode, List<Masternode> mesh, Duration wanted) {
-        return GateContext.firstProblem(
+        return GateContext.worst(
                 mesh,
                 other ->
                         context.network()

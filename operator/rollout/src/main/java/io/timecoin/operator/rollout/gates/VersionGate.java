@@ -82,6 +82,15 @@ final class VersionGate implements Gate {
                     false,
                     true);
         }
+        // A crashing node is silent after each start, and a deadline may end just then.
+        if (instance.restarts() > 0) {
+            return Verdict.fail(
+                    "%s does not answer after %s: %s"
+                            .formatted(
+                                    name,
+                                    MessageText.count(instance.restarts(), "restart"),
+                                    cause(masternode)));
+        }
         if (masternode.health() instanceof Health.Unreachable(String cause, boolean isSlow)
                 && isSlow) {
             return slow(context, masternode, "%s is slow: %s%s".formatted(name, cause, NEEDS_CPU));

@@ -8,7 +8,10 @@ import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each failure reason of the gates that check a node's version and readiness (rollouts.md, Gates). */
 class VersionAndReadyGateTest extends OnAHealthyNetwork {
@@ -122,6 +125,28 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
 
         assertThat(judge().isOnlyUnknown()).isTrue();
         assertThat(judge().problem()).contains("version: gold-0 does not answer: timed out");
+    }
+
+    @Test
+    void aNodeThatIsSilentAfterACrashFailsAlthoughItsPeersSeeIt() {
+        change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
+        change("gold-0", one -> withInstance(one, instance(one, 2)));
+
+        assertFails("version: gold-0 does not answer after 2 restarts: timed out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gold-0, free-0", "free-0, gold-0"})
+    void aSilentNodeHidesNoCrashLoopOfAnother(String silent, String crashing) {
+        judged = Set.of(silent, crashing);
+        change(silent, one -> withHealth(one, new Health.Unreachable("timed out")));
+        change(crashing, one -> withInstance(one, instance(one, 3)));
+        change(
+                crashing,
+                one -> withContainer(one, new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
+
+        assertThat(judge().permanentFailure().orElseThrow())
+                .contains(crashing + " is in a crash loop");
     }
 
     @Test
