@@ -2183,7 +2183,8 @@ spec:
                       description: Name of the masternode.
                       type: string
                     message:
-                      description: How the owner spends released collateral.
+                      description: How the owner spends released collateral, or why
+                        the state may be outdated.
                       type: string
                     publicKey:
                       description: Public key of the masternode.

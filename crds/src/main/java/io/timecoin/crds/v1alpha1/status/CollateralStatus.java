@@ -21,7 +21,8 @@ public record CollateralStatus(
                         "Locked while the masternode is registered with it, then Released.")
                 @Required
                 CollateralState state,
-        @JsonPropertyDescription("How the owner spends released collateral.")
+        @JsonPropertyDescription(
+                        "How the owner spends released collateral, or why the state may be outdated.")
                 @Nullable String message) {
     public CollateralStatus {
         requireNonNull(masternode, "status.collateral.masternode");

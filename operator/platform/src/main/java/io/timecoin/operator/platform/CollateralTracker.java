@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains {@code status.collateral}. An entry comes from a stored registration, and stays in the status until its
@@ -54,7 +55,7 @@ public final class CollateralTracker {
         this.syncedNode = syncedNode;
     }
 
-    /** Returns the decided status with its collateral. Without an answer from a node, the entries stay as they were. */
+    /** Returns the decided status with its collateral. Without a synced node, the entries stay as they were. */
     public TimeNetworkStatus addTo(TimeNetworkStatus decided, TimeNetworkStatus previous) {
         boolean isUsed =
                 decided.scaling() != null
@@ -100,9 +101,15 @@ public final class CollateralTracker {
         // The next action may replace the registration of the masternode that is being scaled.
         Predicate<CollateralStatus> isScaled =
                 entry -> scaled.filter(entry.masternode()::equals).isPresent();
-        return check(candidates, stored)
-                .orElseGet(() -> candidates.stream().filter(isScaled.or(known::contains)).toList())
-                .stream()
+        List<CollateralStatus> unchecked =
+                candidates.stream().filter(isScaled.or(known::contains)).toList();
+        List<CollateralStatus> entries;
+        try {
+            entries = check(candidates, stored).orElse(unchecked);
+        } catch (RpcException e) {
+            entries = unchecked.stream().map(entry -> outdated(entry, e)).toList();
+        }
+        return entries.stream()
                 .sorted(
                         Comparator.comparing(isScaled.negate()::test)
                                 .thenComparing(entry -> entry.state() == CollateralState.LOCKED))
@@ -110,9 +117,9 @@ public final class CollateralTracker {
                 .toList();
     }
 
-    /** Returns the unspent candidates in their present state; empty if no node answers. */
+    /** Returns the unspent candidates in their present state; empty if no node is synced. */
     private Optional<List<CollateralStatus>> check(
-            List<CollateralStatus> candidates, Map<String, Collateral> stored) {
+            List<CollateralStatus> candidates, Map<String, Collateral> stored) throws RpcException {
         Optional<NodeAccess> access = candidates.isEmpty() ? Optional.empty() : syncedNode.get();
         if (access.isEmpty()) {
             return Optional.empty();
@@ -134,8 +141,6 @@ public final class CollateralTracker {
                 }
             }
             return Optional.of(unspent);
-        } catch (RpcException retriedAtTheNextBlock) {
-            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -175,6 +180,19 @@ public final class CollateralTracker {
                             "%s has left; the wallet of %s can spend its %s TIME: time-cli wallet balance, then time-cli send ADDRESS AMOUNT"
                                     .formatted(entry.masternode(), entry.address(), entry.amount());
                 };
+        return with(entry, state, message);
+    }
+
+    private static CollateralStatus outdated(CollateralStatus entry, RpcException cause) {
+        return with(
+                entry,
+                entry.state(),
+                "this state may be outdated, and is checked again at the next block: "
+                        + cause.getMessage());
+    }
+
+    private static CollateralStatus with(
+            CollateralStatus entry, CollateralState state, @Nullable String message) {
         return new CollateralStatus(
                 entry.masternode(),
                 entry.publicKey(),

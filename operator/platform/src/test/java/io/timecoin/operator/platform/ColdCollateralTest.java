@@ -208,7 +208,11 @@ class ColdCollateralTest implements RegistrationStore {
         assertThat(track()).isEqualTo(before);
 
         chain.close();
-        assertThat(track()).isEqualTo(before);
+        List<CollateralStatus> unchecked = track();
+        assertThat(unchecked)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("message")
+                .isEqualTo(before);
+        assertThat(unchecked.getFirst().message()).startsWith("this state may be outdated");
     }
 
     @Test
