@@ -1,6 +1,7 @@
 package io.timecoin.timenet.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -99,7 +100,7 @@ class WriteReportTest {
         assertThat(entries.toString()).doesNotContain("PLANTED", key.lines().toList().get(1));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(zip)))
                 .isEqualTo("rw-------");
-        assertThat(zip.getParent().toFile().list()).containsExactly("report.zip");
+        assertThat(requireNonNull(zip.getParent()).toFile().list()).containsExactly("report.zip");
     }
 
     @Test
@@ -167,7 +168,7 @@ class WriteReportTest {
         assertThat(printed.toString(UTF_8))
                 .contains("report.zip exists", "its directory does not exist");
         assertThat(zip).hasContent("mine");
-        assertThat(zip.getParent().toFile().list()).containsExactly("report.zip");
+        assertThat(requireNonNull(zip.getParent()).toFile().list()).containsExactly("report.zip");
     }
 
     private SequencedMap<String, String> report() throws IOException {
