@@ -2,11 +2,9 @@ package io.timecoin.operator.controller.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -56,7 +54,7 @@ class BackupIT {
                     .contains("backups")
                     .doesNotContain("key", "data");
 
-            createClaim(cluster);
+            cluster.createClaim("backups");
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             ran(cluster, now.toString(), now.minus(Duration.ofDays(1)).toString());
             cluster.awaitCondition("BackedUp", "BackupFailed");
@@ -94,7 +92,7 @@ class BackupIT {
                         + RESTORE.replace("true", "false");
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.stopControllers();
-            createClaim(cluster);
+            cluster.createClaim("backups");
             cluster.apply(joined, Behaviour.GOOD);
 
             Job source = awaitJob(cluster, "gold-0");
@@ -170,24 +168,6 @@ class BackupIT {
                                 .endStatus()
                                 .build())
                 .updateStatus();
-    }
-
-    private static void createClaim(TestCluster cluster) {
-        cluster.client
-                .resource(
-                        new PersistentVolumeClaimBuilder()
-                                .withNewMetadata()
-                                .withName("backups")
-                                .withNamespace(cluster.namespace())
-                                .endMetadata()
-                                .withNewSpec()
-                                .withAccessModes("ReadWriteOnce")
-                                .withNewResources()
-                                .addToRequests("storage", new Quantity("1Gi"))
-                                .endResources()
-                                .endSpec()
-                                .build())
-                .create();
     }
 
     /** Writes the status as the CronJob controller would. */

@@ -1,0 +1,192 @@
+package io.timecoin.operator.controller.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.timecoin.operator.rollout.simulation.Behaviour;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The Jobs that reach an object store, and the conditions that say why they cannot. No container runs. */
+@ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
+class ObjectStoreJobsIT {
+    private static final String STORE =
+            "url: 's3://backups/testnet', endpoint: 'https://s3.example'";
+
+    @Test
+    void onlyTheUploadGetsTheSecretsAndTheConditionNamesWhatFails(ApiServer.Running server) {
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.createClaim("backups");
+            cluster.bootstrap(
+                    TestCluster.YAML
+                            + "  backup: {schedule: '@yearly', claimName: backups, keep: 7, objectStore: {%s, credentialsSecret: s3, caSecret: ca}}\n"
+                                    .formatted(STORE));
+            awaitMessage(cluster, "BackedUp", "there is no Secret s3");
+            applySecret(cluster, "s3", Map.of("AWS_ACCESS_KEY_ID", "id"));
+            awaitMessage(cluster, "BackedUp", "Secret s3 has no AWS_SECRET_ACCESS_KEY");
+            applySecret(
+                    cluster,
+                    "s3",
+                    Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));
+            awaitMessage(cluster, "BackedUp", "there is no Secret ca");
+            applySecret(cluster, "ca", Map.of("ca.crt", "certificate", "tls.key", "private"));
+            cluster.awaitCondition("BackedUp", "NoBackupYet");
+
+            PodSpec pod = backupTemplate(cluster).getSpec();
+            assertThat(variables(pod.getContainers()))
+                    .contains("AWS_SECRET_ACCESS_KEY", "AWS_EC2_METADATA_DISABLED");
+            assertThat(variables(pod.getInitContainers()))
+                    .noneMatch(name -> name.startsWith("AWS_"));
+            assertThat(pod.getVolumes()).extracting(Volume::getName).doesNotContain("key", "data");
+            assertThat(secretItems(pod, "ca")).containsExactly("ca.crt");
+
+            endBackup(cluster, "first", "Failed", "the bucket backups does not exist");
+            assertThat(cluster.awaitCondition("BackedUp", "BackupFailed").getMessage())
+                    .contains("the bucket backups does not exist");
+            assertThat(keptOnClaim(cluster)).as("before the store has a backup").isEqualTo("7");
+
+            endBackup(cluster, "second", "Succeeded", "");
+            cluster.awaitTrue("a cache of one backup", () -> keptOnClaim(cluster).equals("1"));
+        }
+    }
+
+    @Test
+    void aRestoreWithWorkloadIdentityNeedsNoSecretAndNoClaim(ApiServer.Running server) {
+        String hash = "ab".repeat(32);
+        String yaml =
+                TestCluster.YAML.replace(
+                                "blockInterval: 1s",
+                                "join: {genesisHash: %s, trusted: {height: 3, hash: %s}}"
+                                        .formatted(hash, hash))
+                        + "  peers: [{address: 'seed.example:24100'}]\n"
+                        + "  restore: {objectStore: {%s, serviceAccountName: reader}, rewind: false}\n"
+                                .formatted(STORE);
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.stopControllers();
+            cluster.apply(yaml, Behaviour.GOOD);
+            awaitMessage(cluster, "Degraded", "there is no ServiceAccount reader");
+
+            cluster.client
+                    .resource(TestObjects.serviceAccount(cluster.namespace(), "reader"))
+                    .create();
+            cluster.awaitTrue("a Job for each", () -> cluster.all(Job.class).size() == 4);
+
+            for (Job job : cluster.all(Job.class)) {
+                PodSpec pod = job.getSpec().getTemplate().getSpec();
+                Container download = pod.getInitContainers().getLast();
+                assertThat(pod.getServiceAccountName()).isEqualTo("reader");
+                assertThat(download.getArgs()).contains("s3://backups/testnet", hash);
+                assertThat(variables(List.of(download))).noneMatch(name -> name.startsWith("AWS_"));
+                assertThat(pod.getVolumes())
+                        .filteredOn(volume -> volume.getPersistentVolumeClaim() != null)
+                        .extracting(Volume::getName)
+                        .containsExactly("data");
+                assertThat(pod.getTopologySpreadConstraints()).isNotEmpty();
+                assertThat(cluster.all(StatefulSet.class)).isEmpty();
+                cluster.succeed(job);
+            }
+            cluster.awaitTrue("started", () -> !cluster.all(StatefulSet.class).isEmpty());
+        }
+    }
+
+    private static void awaitMessage(TestCluster cluster, String type, String words) {
+        cluster.await(
+                type + ": " + words,
+                status ->
+                        status.conditions().stream()
+                                .anyMatch(condition ->
+                                        condition.getType().equals(type)
+                                                && condition.getMessage().contains(words)));
+    }
+
+    private static void applySecret(TestCluster cluster, String name, Map<String, String> entries) {
+        cluster.client
+                .resource(
+                        new SecretBuilder()
+                                .withNewMetadata()
+                                .withName(name)
+                                .withNamespace(cluster.namespace())
+                                .endMetadata()
+                                .withStringData(entries)
+                                .build())
+                .serverSideApply();
+    }
+
+    private static PodTemplateSpec backupTemplate(TestCluster cluster) {
+        CronJob backups = cluster.find(CronJob.class, "testnet-backup").orElseThrow();
+        return backups.getSpec().getJobTemplate().getSpec().getTemplate();
+    }
+
+    private static String keptOnClaim(TestCluster cluster) {
+        List<String> arguments =
+                backupTemplate(cluster).getSpec().getInitContainers().getLast().getArgs();
+        return arguments.get(arguments.indexOf("--keep") + 1);
+    }
+
+    private static List<String> variables(List<Container> containers) {
+        return containers.stream()
+                .flatMap(container -> container.getEnv().stream())
+                .map(EnvVar::getName)
+                .toList();
+    }
+
+    private static List<String> secretItems(PodSpec pod, String secret) {
+        return pod.getVolumes().stream()
+                .flatMap(volume -> Stream.ofNullable(volume.getSecret()))
+                .filter(source -> source.getSecretName().equals(secret))
+                .flatMap(source -> source.getItems().stream())
+                .map(KeyToPath::getKey)
+                .toList();
+    }
+
+    /** Simulates the Job controller and the kubelet. The namespace enforces the restricted Pod Security Standard. */
+    private static void endBackup(TestCluster cluster, String name, String phase, String message) {
+        PodTemplateSpec template = backupTemplate(cluster);
+        Pod pod =
+                cluster.client
+                        .resource(
+                                new PodBuilder()
+                                        .withMetadata(template.getMetadata())
+                                        .editMetadata()
+                                        .withName(name)
+                                        .withNamespace(cluster.namespace())
+                                        .endMetadata()
+                                        .withSpec(template.getSpec())
+                                        .build())
+                        .create();
+        cluster.client
+                .resource(
+                        pod.edit()
+                                .editStatus()
+                                .withPhase(phase)
+                                .addNewContainerStatus()
+                                .withName(pod.getSpec().getContainers().getFirst().getName())
+                                .withNewState()
+                                .withNewTerminated()
+                                .withExitCode(phase.equals("Failed") ? 1 : 0)
+                                .withMessage(message)
+                                .endTerminated()
+                                .endState()
+                                .endContainerStatus()
+                                .endStatus()
+                                .build())
+                .updateStatus();
+    }
+}
