@@ -30,6 +30,13 @@ jobs:
       - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
         env:
           E2E_CLUSTERS: kind
+      - name: Let the runner read the reports, which only their owner may
+        if: failure()
+        run: sudo chown -R "$USER" e2e/tests/target/reports || true
+      - name: Keep the reports on the networks of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with: {name: "reports-${{ matrix.machine }}", path: e2e/tests/target/reports}
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +75,7 @@ abstract class FaultScenarios {
     }
 
     @Test
-    void halfCutOffDecidesNothingAndGoesOn() {
+    void halfCutOffDecidesNothingAndGoesOn() throws IOException {
         List<NodeProcess> half = processes.subList(2, 4);
         half.forEach(NodeProcess::freeze);
         long stopped = nodes.getFirst().height();
@@ -84,9 +85,35 @@ abstract class FaultScenarios {
                     "the slots of three blocks",
                     () -> uptimeSeconds(nodes.getFirst()) > seconds + 6);
             assertThat(nodes.getFirst().height()).isLessThanOrEqualTo(stopped + 1);
+            assertTheReportNamesTheSilentNodesAndNoSecret();
         } finally {
             half.forEach(NodeProcess::thaw);
         }
+    }
+
+    private void assertTheReportNamesTheSilentNodesAndNoSecret() throws IOException {
+        Path zip = Files.createTempDirectory(timenet.file(""), "report").resolve("report.zip");
+
+        timenet.run("report", zip.toString()).succeeded();
+
+        Map<String, String> entries = Zip.read(zip);
+        assertThat(entries.get("summary.txt")).contains("Not collected:", "bronze-0", "free-0");
+        assertThat(entries)
+                .containsKeys("nodes/gold-0/metrics.txt", "nodes/free-0/current.log")
+                .doesNotContainKey("nodes/free-0/metrics.txt");
+        assertThat(entries.toString()).doesNotContain(secrets());
+    }
+
+    /** The lines of the network's keys and cookies, except PEM markers. */
+    private List<String> secrets() throws IOException {
+        List<String> lines = new ArrayList<>();
+        lines.addAll(Files.readAllLines(timenet.stateFolder().resolve("funding.pem")));
+        for (NodeProcess process : processes) {
+            lines.addAll(Files.readAllLines(process.folder().key()));
+            lines.addAll(Files.readAllLines(process.folder().cookie()));
+        }
+        lines.removeIf(line -> line.startsWith("-----"));
+        return lines;
     }
 
     @Test

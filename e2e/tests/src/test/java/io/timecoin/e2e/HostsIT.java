@@ -58,17 +58,26 @@ class HostsIT {
     @Test
     void threeOwnersUpgradeAtOneMomentAndKeepTheQuorum(@TempDir Path own) throws IOException {
         try (ThreeOwners owners = new ThreeOwners(own, packages(own))) {
-            owners.start(RELEASED);
-            long missed = owners.chain().missedSlots();
+            try {
+                startAndUpgrade(owners);
+            } catch (AssertionError | RuntimeException failure) {
+                FailureReports.write("HostsIT", owners, failure);
+                throw failure;
+            }
+        }
+    }
 
-            for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
-                owners.upgrade("time-node:1.2." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+    private static void startAndUpgrade(ThreeOwners owners) throws IOException {
+        owners.start(RELEASED);
+        long missed = owners.chain().missedSlots();
 
-                if (IS_IDLE) {
-                    assertThat(owners.chain().missedSlots())
-                            .as("missed slots after round %d", round)
-                            .isEqualTo(missed);
-                }
+        for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
+            owners.upgrade("time-node:1.2." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+
+            if (IS_IDLE) {
+                assertThat(owners.chain().missedSlots())
+                        .as("missed slots after round %d", round)
+                        .isEqualTo(missed);
             }
         }
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One chain on three machines: a network of four masternodes, two more that joined with its join string, and a single host. */
-final class ThreeOwners implements AutoCloseable {
+final class ThreeOwners implements AutoCloseable, Reportable {
     private static final int MASTERNODES = 7;
     private static final int QUORUM = 5;
     private static final String STOPS = " stopping because=";
@@ -198,6 +198,12 @@ final class ThreeOwners implements AutoCloseable {
     /** The chain status of the founder's network. */
     ChainStatus chain() {
         return requireNonNull(requireNonNull(founder.status().getStatus()).chain());
+    }
+
+    @Override
+    public void report(Path directory) {
+        founder.report(directory);
+        joiner.report(directory);
     }
 
     @Override

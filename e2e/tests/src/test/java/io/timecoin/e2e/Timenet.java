@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Runs the packaged {@code timenet} with its own directories, isolated from the other networks on this machine. */
-public final class Timenet {
+public final class Timenet implements Reportable {
     /** The size of a network's port block. */
     private static final int PORTS = 100;
 
@@ -70,7 +70,7 @@ public final class Timenet {
     }
 
     /** A page of the manual. */
-    Path page(String name) {
+    public Path page(String name) {
         return Launcher.HOME.resolve("docs").resolve(name);
     }
 
@@ -193,7 +193,7 @@ public final class Timenet {
     }
 
     /** Runs a shell command from the manual as if in a built checkout. */
-    CommandResult shell(String line) {
+    public CommandResult shell(String line) {
         Path checkout = folder.resolve("checkout");
         try {
             if (!Files.exists(checkout)) {
@@ -252,6 +252,14 @@ public final class Timenet {
 
     private Path images() {
         return directories().images();
+    }
+
+    @Override
+    public void report(Path directory) {
+        if (Files.exists(stateFolder())) {
+            Path zip = directory.resolve(folder.getFileName() + ".zip");
+            System.out.println(run("report", zip.toString()).output());
+        }
     }
 
     /** Takes the network down. */

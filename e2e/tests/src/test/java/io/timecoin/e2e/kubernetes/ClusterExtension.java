@@ -1,6 +1,5 @@
 package io.timecoin.e2e.kubernetes;
 
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -8,8 +7,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Provides the cluster that a test requests. It is created once, with the operator installed, and deleted after its last test. */
-final class ClusterExtension
-        implements ExecutionCondition, ParameterResolver, AfterTestExecutionCallback {
+final class ClusterExtension implements ExecutionCondition, ParameterResolver {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(ClusterExtension.class);
 
@@ -32,10 +30,6 @@ final class ClusterExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return cluster(context);
-    }
-
-    private static TestCluster cluster(ExtensionContext context) {
         ClusterLayout layout = layout(context);
         // Only one class needs workers, and they use a third of a core while they run.
         ExtensionContext owner =
@@ -44,14 +38,5 @@ final class ClusterExtension
                     case THREE_ZONES -> context;
                 };
         return owner.getStore(STORE).computeIfAbsent(layout, TestCluster::start, TestCluster.class);
-    }
-
-    /** Prints the cluster's state after a failure. */
-    @Override
-    public void afterTestExecution(ExtensionContext context) {
-        if (context.getExecutionException().isPresent()) {
-            System.err.println("The cluster after " + context.getDisplayName() + " failed:");
-            System.err.println(cluster(context).describe());
-        }
     }
 }

@@ -2,8 +2,6 @@ package io.timecoin.e2e.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Timenet;
@@ -45,21 +43,7 @@ class LifecycleIT {
 
     @BeforeAll
     void bringUp() {
-        cluster.client()
-                .resource(
-                        new PersistentVolumeClaimBuilder()
-                                .withNewMetadata()
-                                .withName("backups")
-                                .withNamespace(network.namespace())
-                                .endMetadata()
-                                .withNewSpec()
-                                .withAccessModes("ReadWriteOnce")
-                                .withNewResources()
-                                .addToRequests("storage", new Quantity("1Gi"))
-                                .endResources()
-                                .endSpec()
-                                .build())
-                .create();
+        network.createClaim("backups");
         network.apply(
                 network.yaml("Retain") + "  backup: {schedule: '* * * * *', claimName: backups}\n");
         network.awaitComplete();

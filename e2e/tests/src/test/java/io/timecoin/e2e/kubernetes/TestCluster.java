@@ -11,8 +11,6 @@ import io.timecoin.timenet.kubernetes.KindCluster;
 import io.timecoin.timenet.kubernetes.SourceCluster;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A real cluster with the operator installed the way users install it. */
 final class TestCluster implements AutoCloseable {
@@ -119,31 +117,9 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Networks, Pods, events and the operator's log. */
-    String describe() {
-        return Stream.of(
-                        List.of("get", "nodes,tnet,pods,pvc", "-A", "-o", "wide"),
-                        List.of("get", "tnet", "-A", "-o", "yaml"),
-                        List.of("events", "-A"),
-                        List.of(
-                                "-n",
-                                OPERATOR_NAMESPACE,
-                                "logs",
-                                "-l",
-                                "app.kubernetes.io/name=time-operator",
-                                "--prefix",
-                                "--tail=100"))
-                .map(this::shown)
-                .collect(Collectors.joining("\n"));
-    }
-
-    private String shown(List<String> arguments) {
-        String title = "--- kubectl " + String.join(" ", arguments) + "\n";
-        try {
-            return title + kubectl(arguments.toArray(String[]::new));
-        } catch (CommandException failed) {
-            return title + failed.getMessage();
-        }
+    /** The shell command that points kubectl at this cluster. */
+    String kubectlHint() {
+        return cluster.kubectlHint();
     }
 
     @Override

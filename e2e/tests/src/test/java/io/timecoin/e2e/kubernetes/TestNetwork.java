@@ -3,10 +3,13 @@ package io.timecoin.e2e.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -16,11 +19,16 @@ import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.Reportable;
+import io.timecoin.e2e.SharedImages;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import io.timecoin.timenet.Timenet;
+import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,8 +38,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A network of four masternodes in a namespace that enforces the restricted Pod Security Standard. */
-final class TestNetwork {
+final class TestNetwork implements Reportable {
     static final List<String> MASTERNODES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
+
+    private static final int RPC_PORT = 24101;
 
     private final TestCluster cluster;
     private final String namespace;
@@ -46,6 +56,10 @@ final class TestNetwork {
         this.cluster = cluster;
         this.namespace = namespace;
         this.name = name;
+        createNamespace();
+    }
+
+    private void createNamespace() {
         cluster.client()
                 .resource(
                         new NamespaceBuilder()
@@ -79,6 +93,30 @@ final class TestNetwork {
         return cluster.kubectl(
                 Stream.concat(Stream.of("-n", namespace), Stream.of(arguments))
                         .toArray(String[]::new));
+    }
+
+    /** Shell commands after which kubectl works in the namespace. */
+    String shellSetUp() {
+        return "%s\nkubectl() { command kubectl -n %s \"$@\"; }\n"
+                .formatted(cluster.kubectlHint(), namespace);
+    }
+
+    void createClaim(String claim) {
+        cluster.client()
+                .resource(
+                        new PersistentVolumeClaimBuilder()
+                                .withNewMetadata()
+                                .withName(claim)
+                                .withNamespace(namespace)
+                                .endMetadata()
+                                .withNewSpec()
+                                .withAccessModes("ReadWriteOnce")
+                                .withNewResources()
+                                .addToRequests("storage", new Quantity("1Gi"))
+                                .endResources()
+                                .endSpec()
+                                .build())
+                .create();
     }
 
     /** Applies the network and waits until it runs. */
@@ -240,14 +278,23 @@ final class TestNetwork {
     /** The node's status, or empty if it does not respond. */
     Optional<NodeStatus> node(String masternode) {
         String path =
-                "/api/v1/namespaces/%s/pods/%s:24101/proxy/status"
-                        .formatted(namespace, pod(masternode));
+                "/api/v1/namespaces/%s/pods/%s:%d/proxy/status"
+                        .formatted(namespace, pod(masternode), RPC_PORT);
         try {
             String answer = cluster.client().raw(path);
             return answer == null ? Optional.empty() : Optional.of(StatusCodec.parse(answer));
         } catch (KubernetesClientException | IllegalArgumentException notNow) {
             return Optional.empty();
         }
+    }
+
+    /** Forwards a loopback port to the masternode's RPC port. */
+    LocalPortForward forward(String masternode) {
+        return cluster.client()
+                .pods()
+                .inNamespace(namespace)
+                .withName(pod(masternode))
+                .portForward(RPC_PORT, InetAddress.getLoopbackAddress(), 0);
     }
 
     long height(String masternode) {
@@ -299,6 +346,28 @@ final class TestNetwork {
                 .filter(block -> block.height() == height)
                 .map(NodeStatus.RecentBlock::hash)
                 .findFirst();
+    }
+
+    @Override
+    public void report(Path directory) {
+        for (TimeNetwork network :
+                cluster.client()
+                        .resources(TimeNetwork.class)
+                        .inNamespace(namespace)
+                        .list()
+                        .getItems()) {
+            String found = network.getMetadata().getName();
+            Timenet.run(
+                    SharedImages.machine(),
+                    withOptions(
+                            "report", directory.resolve(found + ".zip").toString(), "-n", found));
+        }
+    }
+
+    /** Deletes the namespace with everything in it, and creates an empty one of the same name. */
+    void destroyNamespace() {
+        cluster.kubectl("delete", "namespace", namespace, "--timeout=8m");
+        createNamespace();
     }
 
     /** Deletes the namespace without waiting, so that the next test can start. */
