@@ -79,10 +79,29 @@ public final class PublicKeys {
         BigInteger numerator = ySquared.subtract(BigInteger.ONE);
         // Never zero, because −1/d is not a square.
         BigInteger denominator = D.multiply(ySquared).add(BigInteger.ONE);
-        // x² = u/v has a root if u·v has one (Euler's criterion).
-        BigInteger product = numerator.multiply(denominator).mod(P);
-        BigInteger exponent = P.subtract(BigInteger.ONE).shiftRight(1);
-        return product.signum() == 0 || product.modPow(exponent, P).equals(BigInteger.ONE);
+        // x² = u/v has a root if u·v has one.
+        return isSquare(numerator.multiply(denominator).mod(P));
+    }
+
+    /** Computes the Jacobi symbol by quadratic reciprocity. Euler's criterion would cost more than a signature check. */
+    private static boolean isSquare(BigInteger number) {
+        BigInteger top = number;
+        BigInteger bottom = P;
+        boolean isPositive = true;
+        while (top.signum() != 0) {
+            int twos = top.getLowestSetBit();
+            BigInteger odd = top.shiftRight(twos);
+            int bottomMod8 = bottom.intValue() & 7;
+            if (twos % 2 == 1 && (bottomMod8 == 3 || bottomMod8 == 5)) {
+                isPositive = !isPositive;
+            }
+            if ((odd.intValue() & 3) == 3 && bottomMod8 % 4 == 3) {
+                isPositive = !isPositive;
+            }
+            top = bottom.mod(odd);
+            bottom = odd;
+        }
+        return isPositive;
     }
 
     /** Returns the y of an encoded point, which may exceed p: all bits except the highest, which is the sign of x. */

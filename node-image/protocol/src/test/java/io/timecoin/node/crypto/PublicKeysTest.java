@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.Vectors;
+import java.math.BigInteger;
+import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +20,28 @@ class PublicKeysTest {
 
         assertThat(PublicKeys.isCurvePoint(key))
                 .isEqualTo(one.required("reference_accepts").booleanValue());
+    }
+
+    @Test
+    void theCurveCheckAgreesWithEulersCriterion() {
+        BigInteger p = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
+        BigInteger d =
+                BigInteger.valueOf(-121_665).multiply(BigInteger.valueOf(121_666).modInverse(p));
+        Random random = new Random(1);
+
+        for (int i = 0; i < 2_000; i++) {
+            byte[] bytes = new byte[PublicKey.LENGTH];
+            random.nextBytes(bytes);
+            BigInteger ySquared = PublicKeys.littleEndian(bytes).clearBit(255).pow(2);
+            BigInteger xSquared =
+                    ySquared.subtract(BigInteger.ONE)
+                            .multiply(d.multiply(ySquared).add(BigInteger.ONE).modInverse(p));
+            PublicKey key = new PublicKey(Bytes.of(bytes));
+
+            assertThat(PublicKeys.isCurvePoint(key))
+                    .as(key.toHex())
+                    .isEqualTo(xSquared.modPow(p.shiftRight(1), p).equals(BigInteger.ONE));
+        }
     }
 
     @ParameterizedTest
