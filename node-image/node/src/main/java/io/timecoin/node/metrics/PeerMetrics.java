@@ -116,23 +116,25 @@ final class PeerMetrics {
             case HandshakeCompleted done -> {
                 completed.record(done.took());
                 ready.put(done.connection(), done.peer());
+                updateConnected();
             }
             case HandshakeFailed failure -> failed.count(failure.reason());
             case ConnectionRefused refusal -> refused.count(refusal.reason());
             case DuplicateResolved duplicate -> {
                 duplicates.increment();
                 ready.remove(duplicate.ended());
+                updateConnected();
             }
             case PeerLost gone -> {
                 lost.count(gone.reason());
                 ready.remove(gone.connection());
+                updateConnected();
             }
             case PongMissed _ -> missedPongs.increment();
             case LineRefused line -> refusedLines.count(line.fault());
             case AddressBanned _ -> bans.increment();
             case DialFailed _ -> failedDials.increment();
         }
-        updateConnected();
     }
 
     private void updateConnected() {
@@ -144,8 +146,9 @@ final class PeerMetrics {
         encrypted.set(ready.values().stream().filter(PeerInfo::encrypted).count());
         SortedMap<String, PeerInfo> byName = new TreeMap<>();
         ready.values().forEach(peer -> byName.put(peer.name(), peer));
+        // Every row has the value 1, so only new and closed connections touch the registry.
         matrix.register(
-                byName.values().stream().limit(MATRIX_ROWS).map(PeerMetrics::row).toList(), true);
+                byName.values().stream().limit(MATRIX_ROWS).map(PeerMetrics::row).toList(), false);
     }
 
     private static MultiGauge.Row<?> row(PeerInfo peer) {
