@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Sends a quorum's votes to the voters that have not acted on them. The receivers rotate, so that resend traffic grows
- * linearly with the number of voters and not quadratically.
+ * Sends a quorum's votes to the voters that have not acted on them. Senders and receivers rotate, so that a node's resend
+ * traffic does not grow with the number of voters.
  */
 final class LaggingVoters {
     /** Votes per resend: enough for every voter of a small set. At least one voter gets all the votes that it needs. */
     private static final int VOTES_PER_RESEND = 24;
 
     private final MemberSet members;
+    private long resends;
     private long turn;
 
     LaggingVoters(MemberSet members) {
@@ -31,7 +32,7 @@ final class LaggingVoters {
      */
     List<ConsensusEffect> sendVotes(PublicKey self, List<Vote> quorum, Set<PublicKey> arrived) {
         List<Vote> votes = quorum.stream().filter(vote -> !vote.voter().equals(self)).toList();
-        if (votes.isEmpty()) {
+        if (votes.isEmpty() || !Rotation.isTurnOf(self, members, resends++)) {
             return List.of();
         }
         List<PublicKey> lagging =

@@ -107,7 +107,7 @@ public final class NodeCore {
         own = settings.local().signer().publicKey();
         relay = new MessageRelay(own, chain, peers, step);
         presence = new PresenceTracker(own, chain, peers, step);
-        consensusPeers = new ConsensusPeers(peers, step);
+        consensusPeers = new ConsensusPeers(own, chain, peers, step);
         finality =
                 new FinalityDriver(
                         settings,
@@ -147,7 +147,8 @@ public final class NodeCore {
                         activity,
                         budget,
                         step);
-        consensus = new ConsensusRouter(own, signatures, chain, driver, relay, step);
+        consensus =
+                new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
         membersSeen = chain.members();

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LaggingVotersTest {
@@ -16,7 +17,7 @@ class LaggingVotersTest {
     private final List<PublicKey> keys = network.signers.stream().map(Signer::publicKey).toList();
 
     @Test
-    void inALargeSetOneResendServesOneVoterAndEachGetsItsTurn() {
+    void inALargeSetEveryThirteenthResendServesOneVoterAndEachGetsItsTurn() {
         List<Vote> entry =
                 network.signers.subList(1, 68).stream()
                         .map(voter ->
@@ -26,8 +27,13 @@ class LaggingVotersTest {
         LaggingVoters lagging = new LaggingVoters(network.first().members());
         Set<PublicKey> served = new HashSet<>();
 
-        for (int resend = 0; resend < 70; resend++) {
-            List<ConsensusEffect> sends = lagging.sendVotes(keys.getFirst(), entry, arrived);
+        for (int turn = 0; turn < 70; turn++) {
+            List<ConsensusEffect> sends =
+                    IntStream.range(0, 13)
+                            .boxed()
+                            .flatMap(_ ->
+                                    lagging.sendVotes(keys.getFirst(), entry, arrived).stream())
+                            .toList();
             assertThat(sends).hasSameSizeAs(entry);
             sends.forEach(send -> served.add(((ConsensusEffect.Send) send).to()));
         }

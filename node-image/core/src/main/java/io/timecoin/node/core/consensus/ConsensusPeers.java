@@ -1,9 +1,12 @@
 package io.timecoin.node.core.consensus;
 
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.MemberMessage;
 import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.consensus.Rotation;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
@@ -18,6 +21,7 @@ import io.timecoin.node.wire.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -25,11 +29,18 @@ import java.util.stream.Collectors;
  * stops such a node permanently (protocol.md, Reference nodes).
  */
 public final class ConsensusPeers {
+    private final PublicKey own;
+    private final LocalChain chain;
     private final PeerTable table;
     private final Step<NodeEffect> step;
     private final ResendBackoff backoff;
 
-    public ConsensusPeers(PeerTable table, Step<NodeEffect> step) {
+    /** How often each peer has shown that it lacks a decided block. */
+    private final Map<ConnectionId, Long> lateMessages = new TreeMap<>();
+
+    public ConsensusPeers(PublicKey own, LocalChain chain, PeerTable table, Step<NodeEffect> step) {
+        this.own = own;
+        this.chain = chain;
         this.table = table;
         this.step = step;
         this.backoff = new ResendBackoff(step);
@@ -41,6 +52,9 @@ public final class ConsensusPeers {
                         .filter(peer -> backoff.admits(peer, message))
                         .toList();
         backoff.report();
+        if (to.isEmpty()) {
+            return;
+        }
         ConsensusMessage whole = ConsensusWire.toWire(message);
         if (whole instanceof ConsensusMessage.BlockProposal proposal
                 && proposal.block().transactions().size() > 1) {
@@ -64,10 +78,17 @@ public final class ConsensusPeers {
 
     void send(PublicKey to, MemberMessage message) {
         connection(to)
+                .filter(peer -> !(message instanceof CommitCertificate) || takesTurnToAnswer(peer))
                 .filter(peer -> backoff.admits(peer, message))
                 .ifPresent(
                         peer -> step.add(new NodeAction.Send(peer, ConsensusWire.toWire(message))));
         backoff.report();
+    }
+
+    /** Counts a peer's message for a decided height, and returns whether this node answers it with the certificate. */
+    boolean takesTurnToAnswer(ConnectionId peer) {
+        return Rotation.isTurnOf(
+                own, chain.members(), peer.hashCode() + lateMessages.merge(peer, 1L, Long::sum));
     }
 
     /** Requests a block from the voters that have it or, if none of them is connected, from all relaying peers. */
@@ -80,6 +101,7 @@ public final class ConsensusPeers {
 
     public void removeConnection(ConnectionId connection) {
         backoff.removeConnection(connection);
+        lateMessages.remove(connection);
     }
 
     public boolean supportsConsensus(ConnectionId connection) {

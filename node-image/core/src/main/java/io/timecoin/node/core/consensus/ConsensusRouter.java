@@ -51,6 +51,7 @@ public final class ConsensusRouter {
     private final SignatureVerifier signatures;
     private final LocalChain chain;
     private final ConsensusDriver driver;
+    private final ConsensusPeers peers;
     private final MessageRelay relay;
     private final Step<NodeEffect> step;
     private final FutureMessageBuffer early = new FutureMessageBuffer();
@@ -62,12 +63,14 @@ public final class ConsensusRouter {
             SignatureVerifier signatures,
             LocalChain chain,
             ConsensusDriver driver,
+            ConsensusPeers peers,
             MessageRelay relay,
             Step<NodeEffect> step) {
         this.own = own;
         this.signatures = new SignatureCache(signatures);
         this.chain = chain;
         this.driver = driver;
+        this.peers = peers;
         this.relay = relay;
         this.step = step;
         this.answered = new PeerRateLimiter(LATE_REPLY_INTERVAL, step);
@@ -89,7 +92,9 @@ public final class ConsensusRouter {
         } else if (height > next) {
             requestStatus(from);
         } else if (!(message instanceof BlockCommit) && answered.tryAcquire(from)) {
-            answerLate(from, height);
+            if (peers.takesTurnToAnswer(from)) {
+                answerLate(from, height);
+            }
             // After a rewind, voters decide old heights again, and their heads show the conflict.
             if (height < chain.height() - 1) {
                 requestStatus(from);

@@ -26,6 +26,12 @@ final class ResendBackoff {
     /** The delay after the first send; it doubles with each resend. */
     static final Duration INITIAL = Duration.ofMillis(250);
 
+    /** With more peers than this, votes take longer to be handled, and an early resend would only queue behind them. */
+    private static final int FEW_PEERS = 8;
+
+    /** The first delay is at least this for each further peer. */
+    private static final Duration INITIAL_PER_PEER = Duration.ofMillis(125);
+
     /** The longest time that a peer which dropped a message waits for a resend. */
     static final Duration MAX = Duration.ofSeconds(4);
 
@@ -38,7 +44,10 @@ final class ResendBackoff {
     /** More than a voter of the largest set resends in a round. An evicted message only loses its backoff. */
     private static final int MAX_MESSAGES = 256;
 
-    private record Sent(Instant at, Duration backoff) {}
+    /** Enough doublings to reach the maximum delay at any size. */
+    private static final int MAX_DOUBLINGS = 4;
+
+    private record Sent(Instant at, int doublings) {}
 
     private final Step<NodeEffect> step;
     private final Map<Signature, Map<ConnectionId, Sent>> sent = new BoundedMap<>(MAX_MESSAGES);
@@ -82,14 +91,15 @@ final class ResendBackoff {
         }
         Map<ConnectionId, Sent> byPeer = sent.computeIfAbsent(message, _ -> new TreeMap<>());
         Sent last = byPeer.get(to);
-        if (last != null && (isWithin(last.backoff(), last) || isWithin(atLeast, last))) {
+        if (last != null
+                && (isWithin(backoff(last, byPeer.size()), last) || isWithin(atLeast, last))) {
             return false;
         }
         if (last != null) {
             resent++;
         }
-        Duration backoff = last == null ? INITIAL : doubled(last.backoff(), byPeer.size());
-        byPeer.put(to, new Sent(step.now(), backoff));
+        int doublings = last == null ? 0 : Math.min(last.doublings() + 1, MAX_DOUBLINGS);
+        byPeer.put(to, new Sent(step.now(), doublings));
         return true;
     }
 
@@ -98,9 +108,11 @@ final class ResendBackoff {
         return !step.now().isBefore(last.at()) && step.now().isBefore(last.at().plus(wait));
     }
 
-    private static Duration doubled(Duration backoff, int peers) {
+    private static Duration backoff(Sent last, int peers) {
+        long first =
+                Math.max(INITIAL.toMillis(), (peers - FEW_PEERS) * INITIAL_PER_PEER.toMillis());
         long cap = Math.max(MAX.toMillis(), peers * MAX_PER_PEER.toMillis());
-        return Duration.ofMillis(Math.min(2 * backoff.toMillis(), cap));
+        return Duration.ofMillis(Math.min(first << last.doublings(), cap));
     }
 
     private static Duration transferTime(Block block) {

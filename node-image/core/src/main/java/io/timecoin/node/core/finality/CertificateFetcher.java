@@ -44,6 +44,11 @@ final class CertificateFetcher {
         wanted = List.copyOf(txids);
     }
 
+    /** Whether nothing is missing and no request is open. */
+    boolean isIdle() {
+        return wanted.isEmpty() && open.isEmpty();
+    }
+
     /** Handles a voter's response. If it was useful, the voter may be asked for more at once. */
     void answered(PublicKey by) {
         open.computeIfPresent(

@@ -44,6 +44,17 @@ class ResendBackoffTest {
     }
 
     @Test
+    void withAHundredVotersTheFirstCopyWaitsElevenSecondsAndLaterOnesTwentyFive() {
+        at(0);
+        for (int other = 2; other < 100; other++) {
+            backoff.admits(new ConnectionId(other), proposal(5, 0, 1));
+        }
+
+        assertThat(sendTimes(90_000, proposal(5, 0, 1)))
+                .containsExactly(0, 11_500, 34_500, 59_500, 84_500);
+    }
+
+    @Test
     void aClockThatIsSetBackDelaysNoCopy() {
         at(600_000);
         backoff.admits(PEER, proposal(5, 0, 1));
