@@ -3,6 +3,7 @@ package io.timecoin.simulator.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.status.TierActivity;
+import io.timecoin.node.wire.MasternodeMessage.HeartbeatAttestation;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.scenario.OutageScenarios;
 import java.time.Duration;
@@ -44,6 +45,25 @@ class ActiveMasternodesTest {
                 Duration.ofSeconds(8),
                 () -> active(0) == 4,
                 "as many active masternodes as sign");
+    }
+
+    @Test
+    void spareWitnessesAttestOnlyWhileOthersAreSilent() {
+        VirtualNetwork seven = simulation.network(7, Duration.ofMinutes(10), List.of());
+        seven.startAll();
+        seven.run(Duration.ofSeconds(90));
+        assertThat(seven.node(0).status().consensus().tiers().getFirst().witnesses())
+                .isBetween(3.0, 4.0);
+
+        List<VirtualNode> silent = seven.nodes().subList(5, 7);
+        seven.conditions()
+                .drop((from, _, message) ->
+                        silent.contains(from) && message instanceof HeartbeatAttestation);
+        seven.run(COUNTED.plusMinutes(1));
+
+        TierActivity tier = seven.node(0).status().consensus().tiers().getFirst();
+        assertThat(tier.active()).isEqualTo(7);
+        assertThat(tier.uptime()).isEqualTo(1);
     }
 
     private int active(int node) {

@@ -151,7 +151,10 @@ public final class Finality {
             case FinalityEvent.Reported(LockReport report) -> handover.received(report);
             case FinalityEvent.Recovered stated -> handover.recovered(stated);
             case FinalityEvent.Committed(Block block) -> committed(block);
-            case FinalityEvent.ProbeRequested() -> probe.request();
+            case FinalityEvent.ProbeRequested() -> {
+                probe.request();
+                runProbe();
+            }
             case FinalityEvent.TimerFired(FinalityTimer timer) -> timerFired(timer);
         }
         handover.arm();
@@ -350,9 +353,13 @@ public final class Finality {
         rebroadcaster.broadcastOldCertificates();
         requestUnknownTransactions().ifPresent(step::add);
         handover.tick();
+        runProbe();
+        step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_INTERVAL));
+    }
+
+    private void runProbe() {
         if (probe.run(chain.rules())) {
             approvals.enqueueProbe();
         }
-        step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_INTERVAL));
     }
 }

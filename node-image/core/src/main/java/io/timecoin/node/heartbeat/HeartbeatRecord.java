@@ -42,6 +42,10 @@ final class HeartbeatRecord {
         return witnesses.contains(witness);
     }
 
+    int witnessesBesides(PublicKey witness) {
+        return witnesses.size() - (hasWitness(witness) ? 1 : 0);
+    }
+
     void addWitness(PublicKey witness) {
         witnesses.add(witness);
     }

@@ -34,8 +34,8 @@ public final class Heartbeats {
     /** The number of witnesses that verify a heartbeat, unless the quorum is smaller. */
     private static final int REQUIRED_WITNESSES = 3;
 
-    /** The number of witnesses that send their attestation, which tolerates two failures. */
-    private static final int SENDERS = REQUIRED_WITNESSES + 2;
+    /** The number of further witnesses that step in for silent ones. */
+    private static final int SPARE_WITNESSES = 2;
 
     /** The longest heartbeat interval: three fit into the time for which a heartbeat is valid. */
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(60);
@@ -253,20 +253,37 @@ public final class Heartbeats {
         return false;
     }
 
-    /**
-     * Whether peers need this node's attestation of the heartbeat. Each attestation goes to every peer, so only the
-     * first few connected witnesses send theirs.
-     */
-    public boolean isAttestationNeeded(Heartbeat heartbeat, Predicate<Member> isConnected) {
+    /** When a witness sends its attestation. Each goes to every peer, so as few as possible do. */
+    public enum Turn {
+        /** It is among the first connected witnesses, whose attestations verify the heartbeat. */
+        AT_ONCE,
+        /** It sends only if {@link #lacksWitnesses} still holds a little later. */
+        SPARE,
+        NEVER
+    }
+
+    /** Returns when this node, a witness of the heartbeat, sends its attestation. */
+    public Turn turn(Heartbeat heartbeat, Predicate<Member> isConnected) {
         List<Member> all = members.members();
         int first = firstWitness(heartbeat.hash());
-        return IntStream.range(0, Math.min(all.size(), WITNESSES))
+        long before =
+                IntStream.range(0, Math.min(all.size(), WITNESSES))
                         .mapToObj(i -> all.get((first + i) % all.size()))
                         .takeWhile(member -> !member.publicKey().equals(own.publicKey()))
                         .filter(member -> !member.publicKey().equals(heartbeat.publicKey()))
                         .filter(isConnected)
-                        .count()
-                < SENDERS;
+                        .count();
+        if (before < REQUIRED_WITNESSES) {
+            return Turn.AT_ONCE;
+        }
+        return before < REQUIRED_WITNESSES + SPARE_WITNESSES ? Turn.SPARE : Turn.NEVER;
+    }
+
+    /** Whether a voter's newest heartbeat has this hash, and too few witnesses besides this node. */
+    public boolean lacksWitnesses(Hash heartbeat) {
+        PublicKey author = authors.get(heartbeat);
+        return author != null
+                && record(author).witnessesBesides(own.publicKey()) < requiredWitnesses();
     }
 
     private int firstWitness(Hash heartbeat) {

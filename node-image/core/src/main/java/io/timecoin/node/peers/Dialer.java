@@ -260,9 +260,9 @@ final class Dialer {
         targetsOf(session).forEach(target -> target.failures = 0);
     }
 
-    /** Called when a ready connection is still open at its next ping. */
-    void onOpen(Session session) {
-        targetsOf(session).forEach(target -> flaps.onOpen(target.address(), session, out.now()));
+    /** Called when a connection has lasted {@link FlapDetector#STABLE_AFTER}. */
+    void onStable(Session session) {
+        targetsOf(session).forEach(target -> flaps.remove(target.address()));
     }
 
     /** Called when a peer's last connection closes. Short-lived ones count as failed dials, even with traffic. */

@@ -54,13 +54,6 @@ final class FlapDetector {
         flaps.put(address, new Flap(name, session.startMillis(), before + 1, reason, now));
     }
 
-    /** Clears the flap count once the open connection to this address is stable. */
-    void onOpen(PeerAddress address, Session session, Instant now) {
-        if (isStable(session, now)) {
-            flaps.remove(address);
-        }
-    }
-
     void remove(PeerAddress address) {
         flaps.remove(address);
     }

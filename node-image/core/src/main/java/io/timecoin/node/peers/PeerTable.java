@@ -232,6 +232,8 @@ public final class PeerTable {
                             .ifPresent(session -> handshakes.onDeadline(session, now));
             case PeerTimer.PingDue(ConnectionId id) ->
                     sessions.find(id).ifPresent(session -> readyPeers.onPingDue(session, now));
+            case PeerTimer.StableAfter(ConnectionId id) ->
+                    sessions.find(id).ifPresent(context.dialer()::onStable);
             case PeerTimer.RetirementDeadline(ConnectionId id) ->
                     sessions.find(id).ifPresent(readyPeers::onRetirementDeadline);
             case PeerTimer.DialDue(PeerAddress address) -> context.dialer().onDue(address);

@@ -9,6 +9,7 @@ import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.peers.api.PeerTimer;
+import io.timecoin.node.step.Cadence;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
@@ -25,12 +26,15 @@ final class ReadyPeers {
     private final Sessions sessions;
     private final Step<PeerEffect> out;
     private final PeerInfoFactory names;
+    private final Cadence pings;
 
     ReadyPeers(PeerContext context) {
         this.context = context;
         this.sessions = context.sessions();
         this.out = context.out();
         this.names = new PeerInfoFactory(context.dialer());
+        this.pings =
+                new Cadence(context.local().startMillis(), context.settings().pings().interval());
     }
 
     /** Adds a connection whose handshake has just completed. */
@@ -42,6 +46,9 @@ final class ReadyPeers {
         session.peer = Optional.of(peer);
         names.dialAddress(session)
                 .ifPresent(address -> context.book().onContact(address, session.nodeId(), now));
+        out.add(
+                new PeerEffect.Arm(
+                        new PeerTimer.StableAfter(session.id), FlapDetector.STABLE_AFTER));
         context.counts().completed();
         context.dialer().onHandshakeCompleted(session);
         out.add(new PeerReport.HandshakeCompleted(session.id, peer, session.age(now)));
@@ -91,7 +98,6 @@ final class ReadyPeers {
                 return;
             }
         }
-        context.dialer().onOpen(session);
         ping(session, now);
     }
 
@@ -117,9 +123,7 @@ final class ReadyPeers {
     }
 
     private void armPing(Session session) {
-        out.add(
-                new PeerEffect.Arm(
-                        new PeerTimer.PingDue(session.id), context.settings().pings().interval()));
+        out.add(new PeerEffect.Arm(new PeerTimer.PingDue(session.id), pings.untilNext(out.now())));
     }
 
     private void resolve(Session older, Session newer, Instant now) {

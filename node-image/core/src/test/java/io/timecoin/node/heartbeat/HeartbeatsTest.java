@@ -127,18 +127,38 @@ class HeartbeatsTest {
     }
 
     @Test
-    void fiveConnectedWitnessesSendTheirAttestationWhoeverIsDown() {
+    void threeConnectedWitnessesSendAtOnceAndTwoAreSpareWhoeverIsDown() {
         int size = 16;
         Heartbeat heartbeat = heartbeat(of(0, size)).heartbeat();
+
         for (int up : List.of(size, 8)) {
             List<PublicKey> connected = IntStream.range(1, up).mapToObj(i -> key(i)).toList();
+            List<Heartbeats.Turn> turns =
+                    IntStream.range(1, up)
+                            .mapToObj(i -> of(i, size))
+                            .map(witness ->
+                                    witness.turn(
+                                            heartbeat,
+                                            member -> connected.contains(member.publicKey())))
+                            .toList();
 
-            assertThat(IntStream.range(1, up).mapToObj(i -> of(i, size)))
-                    .filteredOn(witness ->
-                            witness.isAttestationNeeded(
-                                    heartbeat, member -> connected.contains(member.publicKey())))
-                    .hasSize(5);
+            assertThat(turns).filteredOn(Heartbeats.Turn.AT_ONCE::equals).hasSize(3);
+            assertThat(turns).filteredOn(Heartbeats.Turn.SPARE::equals).hasSize(2);
         }
+    }
+
+    @Test
+    void aSpareWitnessIsNeededUntilThreeOthersHaveAttested() {
+        Heartbeat.Signed heartbeat = heartbeat(of(0, 7));
+        Heartbeats spare = of(6, 7);
+        assertThat(spare.received(key(0), heartbeat, now)).isPresent();
+
+        for (int witness = 1; witness <= 3; witness++) {
+            assertThat(spare.lacksWitnesses(heartbeat.heartbeat().hash())).isTrue();
+            spare.received(key(witness), seenBy(witness, heartbeat, now), now);
+        }
+
+        assertThat(spare.lacksWitnesses(heartbeat.heartbeat().hash())).isFalse();
     }
 
     @Test

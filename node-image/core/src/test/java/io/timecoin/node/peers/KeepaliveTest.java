@@ -8,6 +8,7 @@ import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
 import io.timecoin.node.peers.handshake.Actors;
+import io.timecoin.node.step.Cadence;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.ConnectionMessage.Pong;
 import io.timecoin.node.wire.LineFault;
@@ -27,7 +28,20 @@ class KeepaliveTest {
 
     @BeforeEach
     void connect() {
+        // Pings are sent at multiples of the interval after the node's start.
+        table.pass(new Cadence(actors.highest.startMillis(), INTERVAL).untilNext(table.now()));
         id = actors.dialIn(table, actors.lowest);
+    }
+
+    @Test
+    void connectionsThatOpenAtDifferentTimesArePingedTogether() {
+        table.pass(Duration.ofSeconds(7));
+        ConnectionId later = actors.dialIn(table, actors.middle);
+
+        table.pass(INTERVAL.minusSeconds(7));
+
+        assertThat(table.sent(id, Ping.class)).hasSize(2);
+        assertThat(table.sent(later, Ping.class)).hasSize(2);
     }
 
     @Test

@@ -66,6 +66,10 @@ public final class RunningTable {
         table.updateHeight(connection, height);
     }
 
+    Instant now() {
+        return now;
+    }
+
     /** Advances the clock and fires the timers that become due. */
     public void pass(Duration duration) {
         Instant end = now.plus(duration);

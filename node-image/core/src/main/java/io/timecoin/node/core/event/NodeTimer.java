@@ -1,6 +1,7 @@
 package io.timecoin.node.core.event;
 
 import io.timecoin.node.consensus.ConsensusTimeout;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.peers.api.PeerTimer;
 import io.timecoin.node.shutdown.ShutdownTimer;
@@ -20,6 +21,9 @@ public sealed interface NodeTimer {
 
     /** The next heartbeat is due. */
     record HeartbeatDue() implements NodeTimer {}
+
+    /** The first witnesses of this voter's heartbeat have had their time to attest it. */
+    record SpareAttestationDue(PublicKey author) implements NodeTimer {}
 
     /** The notice is due to be repeated for voters that have no direct connection to this node. */
     record PresenceDue() implements NodeTimer {}

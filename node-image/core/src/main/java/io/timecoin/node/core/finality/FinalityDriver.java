@@ -160,7 +160,6 @@ public final class FinalityDriver implements FinalityChain {
         ancestorLimit.peerReady(peer);
         if (peers.isMember(connection) && peers.supportsFinality(connection)) {
             owesProbe = true;
-            probeUnlessDialling();
             finality.newestApprovals()
                     .forEach(batch ->
                             step.add(new NodeAction.Send(connection, FinalityWire.toWire(batch))));
@@ -171,7 +170,7 @@ public final class FinalityDriver implements FinalityChain {
         feed(new FinalityEvent.Submitted(ticket, transaction));
     }
 
-    /** Has this masternode approve the liveness probe within seconds. */
+    /** Has this masternode approve the liveness probe. */
     public void probe() {
         feed(new FinalityEvent.ProbeRequested());
     }
@@ -241,6 +240,9 @@ public final class FinalityDriver implements FinalityChain {
     }
 
     private void sendRequests() {
+        if (requests.isIdle()) {
+            return;
+        }
         requests.next(peers.reachableMembers(), step.now())
                 .forEach(page -> peers.ask(page.txids(), List.of(page.to())));
     }

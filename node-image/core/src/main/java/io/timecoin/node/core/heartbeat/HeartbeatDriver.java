@@ -17,6 +17,7 @@ import io.timecoin.node.masternode.Heartbeat;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.step.Cadence;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MasternodeMessage.HeartbeatAttestation;
@@ -26,7 +27,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Sends and receives heartbeats and attestations. Reference nodes do not know the masternodes named in them. */
@@ -37,14 +40,22 @@ public final class HeartbeatDriver {
     /** A new standby delays its first heartbeat this long, until the voters have its registration too. */
     private static final Duration FIRST_HEARTBEAT_DELAY = Duration.ofSeconds(1);
 
+    /** How long a spare witness waits for the attestations of the others; less than the shortest heartbeat interval. */
+    private static final Duration SPARE_DELAY = Duration.ofSeconds(2);
+
     private final PublicKey own;
     private final LocalChain chain;
     private final Heartbeats heartbeats;
+    private final Cadence cadence;
     private final StandbyHeartbeats standbys;
     private final PeerTable peers;
     private final MessageRelay relay;
     private final VoterActivity activity;
     private final Step<NodeEffect> step;
+
+    /** The attestations that this node holds back as a spare witness, by the heartbeat's author. */
+    private final Map<PublicKey, Attestation.Signed> spare = new TreeMap<>();
+
     private boolean isFirstDue;
     private Optional<Heartbeat.Signed> newest = Optional.empty();
 
@@ -62,6 +73,7 @@ public final class HeartbeatDriver {
                         signatures,
                         Duration.ofSeconds(settings.genesis().blockIntervalSeconds()),
                         chain.members());
+        this.cadence = new Cadence(settings.local().startMillis(), heartbeats.interval());
         this.standbys =
                 new StandbyHeartbeats(
                         signatures, heartbeats.interval(), key -> chain.membership().standby(key));
@@ -94,7 +106,7 @@ public final class HeartbeatDriver {
                         toWire(signed, Optional.of(slots)));
             }
         });
-        step.add(new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), heartbeats.interval()));
+        step.add(new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), cadence.untilNext(step.now())));
     }
 
     /** Schedules an early heartbeat for a standby that has just registered or caught up. */
@@ -143,17 +155,34 @@ public final class HeartbeatDriver {
         } else if (!heartbeats.isNewest(signed.heartbeat())) {
             heartbeats
                     .received(author, signed, step.now())
-                    .filter(_ ->
-                            heartbeats.isAttestationNeeded(
-                                    signed.heartbeat(),
-                                    member -> peers.connection(member.nodeId()).isPresent()))
-                    .map(HeartbeatDriver::toWire)
-                    .ifPresent(this::attest);
+                    .ifPresent(attestation -> attestInTurn(signed.heartbeat(), attestation));
             if (heartbeats.isNewest(signed.heartbeat())) {
                 activity.heartbeat(author, step.now());
                 relay.relay(from, author, message.signature(), message);
             }
         }
+    }
+
+    private void attestInTurn(Heartbeat heartbeat, Attestation.Signed attestation) {
+        switch (heartbeats.turn(
+                heartbeat, member -> peers.connection(member.nodeId()).isPresent())) {
+            case AT_ONCE -> attest(attestation);
+            case SPARE -> {
+                spare.put(heartbeat.publicKey(), attestation);
+                step.add(
+                        new NodeEffect.Arm(
+                                new NodeTimer.SpareAttestationDue(heartbeat.publicKey()),
+                                SPARE_DELAY));
+            }
+            case NEVER -> {}
+        }
+    }
+
+    /** Sends this node's spare attestation of a voter's heartbeat, if the first witnesses have not verified it. */
+    public void spareAttestationDue(PublicKey author) {
+        Optional.ofNullable(spare.remove(author))
+                .filter(signed -> heartbeats.lacksWitnesses(signed.attestation().heartbeat()))
+                .ifPresent(this::attest);
     }
 
     private void receivedFromStandby(
@@ -203,11 +232,11 @@ public final class HeartbeatDriver {
         return peer.publicKey().filter(chain.members()::contains).isPresent();
     }
 
-    /** Standbys get no attestations: there are five for each heartbeat, and they would be most of a voter's traffic. */
-    private void attest(HeartbeatAttestation attestation) {
+    /** Standbys get no attestations: there are three for each heartbeat, and they would be most of a voter's traffic. */
+    private void attest(Attestation.Signed attestation) {
         send(
                 peers.ready(peer -> peer.publicKey().filter(key -> !isStandby(key)).isPresent()),
-                attestation);
+                toWire(attestation));
     }
 
     private void send(List<ConnectionId> to, MasternodeMessage message) {

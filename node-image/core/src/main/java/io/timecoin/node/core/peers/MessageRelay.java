@@ -136,13 +136,17 @@ public final class MessageRelay {
     }
 
     private void updateSubscriptions() {
+        List<PublicKey> missing = disconnectedVoters();
+        if (missing.isEmpty() && asked.isEmpty()) {
+            return;
+        }
         List<ConnectionId> relays =
                 peers.ready(peer ->
                         peer.hasCapability(Capability.RELAY)
                                 && peer.publicKey().filter(chain::isVoter).isPresent());
         SortedMap<ConnectionId, SortedSet<PublicKey>> now = new TreeMap<>();
         if (!relays.isEmpty()) {
-            disconnectedVoters().forEach(author -> choose(relays, author, now));
+            missing.forEach(author -> choose(relays, author, now));
         }
         Set<ConnectionId> told = new TreeSet<>(asked.keySet());
         told.addAll(now.keySet());

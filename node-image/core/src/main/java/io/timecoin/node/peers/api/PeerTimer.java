@@ -10,6 +10,9 @@ public sealed interface PeerTimer {
     /** The next ping on a connection is due. */
     record PingDue(ConnectionId connection) implements PeerTimer {}
 
+    /** The connection has lasted long enough that its peer is not flapping. */
+    record StableAfter(ConnectionId connection) implements PeerTimer {}
+
     /** The peer should have closed the duplicate connection by now. */
     record RetirementDeadline(ConnectionId connection) implements PeerTimer {}
 
