@@ -88,7 +88,7 @@ public final class ShutdownCoordinator {
             case ShutdownEvent.Probed(PublicKey member, boolean keepsUp) ->
                     received(member, new StopAnswer(asked, false, keepsUp, List.of()), peerView);
             case ShutdownEvent.Disconnected(PublicKey peer) -> {
-                waiting.remove(peer);
+                leftLine(peer);
                 request.ifPresent(open -> open.addGone(List.of(peer)));
                 decide(peerView);
             }
@@ -172,12 +172,31 @@ public final class ShutdownCoordinator {
         }
     }
 
-    /** Returns a retry delay that differs for each masternode and request. */
+    /**
+     * Returns a retry delay that differs for each masternode and request, and grows with its place in line. Only one
+     * request can succeed at a time, and each costs three messages for every voter.
+     */
     private Duration retryDelay(long number, int members) {
         Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
         long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
         return MIN_RETRY_DELAY.plus(
-                JITTER_PER_VOTER.multipliedBy(members).multipliedBy(part).dividedBy(JITTER_STEPS));
+                JITTER_PER_VOTER
+                        .multipliedBy(members)
+                        .multipliedBy(part + (long) JITTER_STEPS * placeInLine())
+                        .dividedBy(JITTER_STEPS));
+    }
+
+    /** Waiting masternodes line up by key; the first has place 0. */
+    private int placeInLine() {
+        return waiting.headMap(own).size();
+    }
+
+    /** Removes a masternode from the line, and retries soon if this node is now the first. */
+    private void leftLine(PublicKey member) {
+        boolean wasAhead = waiting.remove(member) != null && member.compareTo(own) < 0;
+        if (wasAhead && placeInLine() == 0 && ownWait.isPresent() && request.isEmpty()) {
+            arm(new ShutdownTimer.Retry(), MIN_RETRY_DELAY);
+        }
     }
 
     private void stop(ShutdownReason reason, PeerView peerView) {
@@ -206,7 +225,7 @@ public final class ShutdownCoordinator {
             }
             case StopWithdrawn(long number) -> grant.release(from, number);
             case Goodbye() -> {
-                waiting.remove(from);
+                leftLine(from);
                 grant.saidGoodbye(from);
                 request.ifPresent(open -> open.addGone(List.of(from)));
                 arm(new ShutdownTimer.GoodbyeExpired(from), GOODBYE_TTL);

@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,41 @@ class ShutdownCoordinatorTest {
                         .toList();
 
         assertThat(effects).contains(new ShutdownEffect.Wait(0));
+    }
+
+    @Test
+    void aMasternodeFurtherBackInLineRetriesLaterUntilThoseAheadHaveGone() {
+        settle(100);
+        told(100);
+        List<Integer> ahead =
+                IntStream.range(1, 100)
+                        .filter(member -> key(member).compareTo(own) < 0)
+                        .limit(3)
+                        .boxed()
+                        .toList();
+        ahead.forEach(member -> asked(member, 100));
+
+        assertThat(retryDelays(fire(new ShutdownTimer.RequestExpired(), around(100))))
+                .singleElement(InstanceOfAssertFactories.DURATION)
+                .isBetween(Duration.ofSeconds(45), Duration.ofSeconds(61));
+
+        assertThat(
+                        ahead.stream()
+                                .map(member ->
+                                        retryDelays(
+                                                step(
+                                                        received(member, new Goodbye()),
+                                                        around(100)))))
+                .containsExactly(List.of(), List.of(), List.of(Duration.ofMillis(500)));
+    }
+
+    private static List<Duration> retryDelays(List<ShutdownEffect> effects) {
+        return effects.stream()
+                .flatMap(effect ->
+                        effect instanceof ShutdownEffect.Arm(ShutdownTimer.Retry(), Duration delay)
+                                ? Stream.of(delay)
+                                : Stream.empty())
+                .toList();
     }
 
     @Test
