@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A file that may change at runtime. Its metadata is compared on each call, because Kubernetes updates a mounted file
@@ -53,7 +54,11 @@ public final class WatchedFile<T> {
     private String version() {
         try {
             BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            return file.lastModifiedTime() + " " + file.size() + " " + file.fileKey();
+            return file.lastModifiedTime().to(TimeUnit.NANOSECONDS)
+                    + " "
+                    + file.size()
+                    + " "
+                    + file.fileKey();
         } catch (NoSuchFileException e) {
             return MISSING;
         } catch (IOException e) {

@@ -1,7 +1,9 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.step.Cadence;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -12,6 +14,7 @@ final class FileWatcher {
     /** Fast enough for manual edits, and short compared with the minute that a kubelet may take to update a volume. */
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
+    private final Cadence cadence = new Cadence(System.currentTimeMillis(), INTERVAL);
     private final CloseStack open;
 
     /** A file whose contents are loaded again when they change. */
@@ -55,11 +58,11 @@ final class FileWatcher {
                 Thread.ofVirtual().name(name + "-file").start(() -> repeat(reload))::interrupt);
     }
 
-    private static void repeat(Runnable reload) {
+    private void repeat(Runnable reload) {
         try {
             while (true) {
                 reload.run();
-                Thread.sleep(INTERVAL);
+                Thread.sleep(cadence.untilNext(Instant.now()));
             }
         } catch (InterruptedException stopped) {
             // The node is shutting down.
