@@ -71,8 +71,8 @@ class StorageIT {
             cluster.apply(withStorage("{size: 2Gi, storageClassName: growing}"), Behaviour.GOOD);
 
             cluster.awaitTrue("2Gi", () -> size(cluster, "data-testnet-gold-0-0").equals("2Gi"));
+            cluster.awaitTrue("2Gi", () -> size(cluster, "data-testnet-gold-1-0").equals("2Gi"));
             cluster.awaitCondition("VolumesMatch", "AsExpected");
-            assertThat(size(cluster, "data-testnet-gold-1-0")).isEqualTo("2Gi");
             assertThat(size(cluster, "data-testnet-free-0-0")).isEqualTo("10Gi");
             assertThat(cluster.podIds()).isEqualTo(pods);
             assertThat(cluster.status().history()).hasSize(1);
