@@ -24,6 +24,11 @@ final class DecidedHeight {
         return certificate;
     }
 
+    /** Whether the certificate was sent since {@link #resetAnswered}. */
+    boolean hasAnswered() {
+        return !answered.isEmpty();
+    }
+
     /** Allows the certificate to be sent to each voter again. */
     void resetAnswered() {
         answered.clear();

@@ -80,7 +80,12 @@ public final class HeightConsensus {
 
     /** Handles one event and returns the effects to perform, in order. */
     public List<ConsensusEffect> step(ConsensusEvent event) {
+        boolean hadAnswered = hasAnswered();
         handle(event);
+        if (hasAnswered() && !hadAnswered) {
+            // A decided height needs this timer only to allow further answers.
+            rounds.arm(ConsensusTimeout.Kind.RESEND, 0);
+        }
         boolean changed = true;
         while (changed) {
             changed = decided.isEmpty() && (decide() || open() || rounds.advance());
@@ -89,6 +94,10 @@ public final class HeightConsensus {
             rounds.armVoteTimeouts();
         }
         return withPersistFirst(out.end());
+    }
+
+    private boolean hasAnswered() {
+        return decided.filter(DecidedHeight::hasAnswered).isPresent();
     }
 
     /** Persists the messages signed in this step before they are sent (consensus.md, Blocks, persist before send). */
@@ -190,9 +199,7 @@ public final class HeightConsensus {
         if (timeout.height() != context.height()) {
             return;
         }
-        if (timeout.kind() == ConsensusTimeout.Kind.RESEND) {
-            rounds.arm(ConsensusTimeout.Kind.RESEND, 0);
-        }
+
         decided.ifPresentOrElse(DecidedHeight::resetAnswered, () -> timedOut(timeout));
     }
 
@@ -202,6 +209,7 @@ public final class HeightConsensus {
             case PREVOTE -> rounds.prevoteTimedOut(timeout.round());
             case PRECOMMIT -> rounds.precommitTimedOut(timeout.round());
             case RESEND -> {
+                rounds.arm(ConsensusTimeout.Kind.RESEND, 0);
                 blocks.resetRequests();
                 rounds.resend();
             }

@@ -139,10 +139,15 @@ class HeightConsensusTest extends OneHeight {
                 new ConsensusEffect.Send(
                         third.publicKey(), certificate(block, leader, second, fourth));
 
-        assertThat(prevote(node, 0, Optional.empty(), third)).containsExactly(answer);
+        ConsensusEffect timer =
+                new ConsensusEffect.Arm(
+                        new ConsensusTimeout(node.height(), 0, Kind.RESEND),
+                        Timeouts.DEFAULT.resend());
+
+        assertThat(prevote(node, 0, Optional.empty(), third)).containsExactly(answer, timer);
         assertThat(prevote(node, 1, Optional.empty(), third)).isEmpty();
-        timeout(node, 0, Kind.RESEND);
-        assertThat(prevote(node, 1, Optional.empty(), third)).containsExactly(answer);
+        assertThat(timeout(node, 0, Kind.RESEND)).isEmpty();
+        assertThat(prevote(node, 1, Optional.empty(), third)).containsExactly(answer, timer);
     }
 
     @Test
