@@ -287,6 +287,7 @@ public final class NodeCore {
             case NodeTimer.Sync(var syncTimer) -> sync.timedOut(syncTimer);
             case NodeTimer.Shutdown(var stopTimer) -> shutdown.timedOut(stopTimer);
             case NodeTimer.HeartbeatDue() -> heartbeatDue();
+            case NodeTimer.AttestationsDue() -> heartbeats.attestationsDue();
             case NodeTimer.SpareAttestationDue(PublicKey author) ->
                     heartbeats.spareAttestationDue(author);
             case NodeTimer.PresenceDue() -> {

@@ -8,7 +8,6 @@ import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.core.state.VoterActivity;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -112,7 +111,7 @@ final class ShutdownDriver {
     void connectionsChanged(PeerInfo peer) {
         updateParticipation();
         peer.publicKey()
-                .filter(key -> peers.connection(NodeId.of(key)).isEmpty())
+                .filter(key -> peers.connection(key).isEmpty())
                 .ifPresent(key -> handle(new ShutdownEvent.Disconnected(key)));
     }
 
@@ -191,7 +190,7 @@ final class ShutdownDriver {
 
     private void send(List<PublicKey> to, Message message) {
         List<ConnectionId> connections =
-                to.stream().flatMap(key -> peers.connection(NodeId.of(key)).stream()).toList();
+                to.stream().flatMap(key -> peers.connection(key).stream()).toList();
         NodeAction.Send.toAll(connections, message).ifPresent(step::add);
     }
 }

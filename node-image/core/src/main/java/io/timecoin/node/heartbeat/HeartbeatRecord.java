@@ -77,6 +77,10 @@ final class HeartbeatRecord {
         return verified.filter(heartbeat -> heartbeat.isTimely(now)).isPresent();
     }
 
+    boolean expiresBy(Instant time) {
+        return verified.isPresent() && !isActive(time);
+    }
+
     private static Instant time(Heartbeat heartbeat) {
         return Instant.ofEpochSecond(heartbeat.timestamp());
     }

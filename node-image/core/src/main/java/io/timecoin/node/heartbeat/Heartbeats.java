@@ -256,7 +256,7 @@ public final class Heartbeats {
     /** When a witness sends its attestation. Each goes to every peer, so as few as possible do. */
     public enum Turn {
         /** It is among the first connected witnesses, whose attestations verify the heartbeat. */
-        AT_ONCE,
+        FIRST,
         /** It sends only if {@link #lacksWitnesses} still holds a little later. */
         SPARE,
         NEVER
@@ -274,7 +274,7 @@ public final class Heartbeats {
                         .filter(isConnected)
                         .count();
         if (before < REQUIRED_WITNESSES) {
-            return Turn.AT_ONCE;
+            return Turn.FIRST;
         }
         return before < REQUIRED_WITNESSES + SPARE_WITNESSES ? Turn.SPARE : Turn.NEVER;
     }
@@ -284,6 +284,11 @@ public final class Heartbeats {
         PublicKey author = authors.get(heartbeat);
         return author != null
                 && record(author).witnessesBesides(own.publicKey()) < requiredWitnesses();
+    }
+
+    /** Whether the voter has a verified heartbeat that does not keep it active at this time. */
+    public boolean expiresBy(PublicKey voter, Instant time) {
+        return record(voter).expiresBy(time);
     }
 
     private int firstWitness(Hash heartbeat) {

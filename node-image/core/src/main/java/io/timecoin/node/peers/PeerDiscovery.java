@@ -81,7 +81,7 @@ final class PeerDiscovery {
 
     /** Whether to keep a peer found at a learned address. */
     boolean isWanted(NodeId peer) {
-        return lacksPeers() || members.contains(peer);
+        return members.contains(peer) || lacksPeers();
     }
 
     private boolean isWanted(PeerAddressBook.Entry entry) {

@@ -24,7 +24,6 @@ import io.timecoin.node.wire.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,10 +35,6 @@ import java.util.function.Predicate;
  * reconnection (protocol.md, Reference nodes).
  */
 public final class PeerTable {
-    private static final Comparator<PeerStatus> BY_NODE =
-            Comparator.comparing((PeerStatus status) ->
-                            status.peer().nodeId().map(NodeId::toHex).orElse("reference"))
-                    .thenComparing(PeerStatus::connection);
 
     private final PeerContext context;
     private final Sessions sessions;
@@ -143,7 +138,7 @@ public final class PeerTable {
     }
 
     /** Returns the active connection to a node. */
-    public Optional<ConnectionId> connection(NodeId node) {
+    public Optional<ConnectionId> connection(PublicKey node) {
         return sessions.current(node).map(session -> session.id);
     }
 
@@ -193,7 +188,7 @@ public final class PeerTable {
     /** Returns the peer state for {@code /status} and metrics. */
     public PeersSnapshot snapshot() {
         return new PeersSnapshot(
-                sessions.ready().stream().map(Session::status).sorted(BY_NODE).toList(),
+                sessions.readyByNodeId().map(Session::status).toList(),
                 context.dialer().missing(),
                 context.counts().counters(),
                 context.book().size());

@@ -103,7 +103,7 @@ final class ReadyPeers {
 
     private void activate(Session session, Instant now) {
         session.phase = Phase.READY;
-        session.nodeId().ifPresent(id -> sessions.activate(id, session));
+        sessions.activate(session);
         out.add(new PeerEffect.PeerReady(session.id, session.peer.orElseThrow()));
         boolean dialledByReference = session.hello.isEmpty() && !session.isOutbound();
         if (dialledByReference) {

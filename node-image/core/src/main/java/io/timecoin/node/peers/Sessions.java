@@ -2,6 +2,7 @@ package io.timecoin.node.peers;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.peers.Session.Phase;
 import io.timecoin.node.peers.api.ConnectionId;
 import java.util.ArrayList;
@@ -9,14 +10,19 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Holds all open connections, and the active one for each authenticated identity. */
 final class Sessions {
     private final SortedMap<ConnectionId, Session> all = new TreeMap<>();
     private final SortedMap<NodeId, Session> current = new TreeMap<>();
+
+    /** The same sessions by public key, which saves hashing a key for each lookup. */
+    private final Map<PublicKey, Session> currentByKey = new TreeMap<>();
 
     void add(Session session) {
         all.put(session.id, session);
@@ -25,11 +31,18 @@ final class Sessions {
     /** Removes the connection. If it was active, its peer is left without an active connection. */
     void remove(Session session) {
         all.remove(session.id);
-        session.nodeId().ifPresent(id -> current.remove(id, session));
+        session.hello.ifPresent(hello -> {
+            current.remove(hello.id(), session);
+            currentByKey.remove(hello.publicKey(), session);
+        });
     }
 
-    void activate(NodeId id, Session session) {
-        current.put(id, session);
+    /** Makes the connection its peer's active one, if the peer has an identity. */
+    void activate(Session session) {
+        session.hello.ifPresent(hello -> {
+            current.put(hello.id(), session);
+            currentByKey.put(hello.publicKey(), session);
+        });
     }
 
     Optional<Session> find(ConnectionId id) {
@@ -39,6 +52,10 @@ final class Sessions {
     /** Returns the active connection to a node. */
     Optional<Session> current(NodeId id) {
         return Optional.ofNullable(current.get(id));
+    }
+
+    Optional<Session> current(PublicKey key) {
+        return Optional.ofNullable(currentByKey.get(key));
     }
 
     boolean connected(NodeId id) {
@@ -75,5 +92,12 @@ final class Sessions {
             }
         }
         return ready;
+    }
+
+    /** Returns the ready connections by node ID, followed by those of reference nodes. */
+    Stream<Session> readyByNodeId() {
+        return Stream.concat(
+                current.values().stream(),
+                ready().stream().filter(session -> session.hello.isEmpty()));
     }
 }

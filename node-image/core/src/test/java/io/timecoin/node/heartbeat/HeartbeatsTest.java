@@ -127,7 +127,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void threeConnectedWitnessesSendAtOnceAndTwoAreSpareWhoeverIsDown() {
+    void threeConnectedWitnessesSendFirstAndTwoAreSpareWhoeverIsDown() {
         int size = 16;
         Heartbeat heartbeat = heartbeat(of(0, size)).heartbeat();
 
@@ -142,7 +142,7 @@ class HeartbeatsTest {
                                             member -> connected.contains(member.publicKey())))
                             .toList();
 
-            assertThat(turns).filteredOn(Heartbeats.Turn.AT_ONCE::equals).hasSize(3);
+            assertThat(turns).filteredOn(Heartbeats.Turn.FIRST::equals).hasSize(3);
             assertThat(turns).filteredOn(Heartbeats.Turn.SPARE::equals).hasSize(2);
         }
     }

@@ -8,7 +8,6 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -109,6 +108,6 @@ public final class ConsensusPeers {
     }
 
     private Optional<ConnectionId> connection(PublicKey key) {
-        return table.connection(NodeId.of(key)).filter(this::supportsConsensus);
+        return table.connection(key).filter(this::supportsConsensus);
     }
 }

@@ -22,6 +22,9 @@ public sealed interface NodeTimer {
     /** The next heartbeat is due. */
     record HeartbeatDue() implements NodeTimer {}
 
+    /** The batch of attestations between two heartbeats is due. */
+    record AttestationsDue() implements NodeTimer {}
+
     /** The first witnesses of this voter's heartbeat have had their time to attest it. */
     record SpareAttestationDue(PublicKey author) implements NodeTimer {}
 

@@ -170,22 +170,18 @@ public final class FinalityDriver implements FinalityChain {
         feed(new FinalityEvent.Submitted(ticket, transaction));
     }
 
-    /** Has this masternode approve the liveness probe. */
+    /** Has this masternode approve the liveness probe, for all peers. */
     public void probe() {
+        peers.renewProbe();
         feed(new FinalityEvent.ProbeRequested());
     }
 
     public void timedOut(FinalityTimer timer) {
-        probeUnlessDialling();
-        feed(new FinalityEvent.TimerFired(timer));
-    }
-
-    /** A probe goes to all peers, so one is enough for all the connections that are opened at startup. */
-    private void probeUnlessDialling() {
-        if (owesProbe && !peers.isDialling()) {
+        if (owesProbe) {
             owesProbe = false;
-            probe();
+            feed(new FinalityEvent.ProbeRequested());
         }
+        feed(new FinalityEvent.TimerFired(timer));
     }
 
     /** Applies a committed block, then processes the buffered messages of a voter set that it starts. */
@@ -387,7 +383,7 @@ public final class FinalityDriver implements FinalityChain {
                                                     transaction, Optional.of(certificate)))));
             case FinalityEffect.Approve(ApprovalBatch batch) -> {
                 activity.approved(batch, step.now());
-                peers.broadcast(FinalityWire.toWire(batch));
+                peers.broadcast(batch);
             }
             case FinalityEffect.Ask(List<Hash> txids, var from) -> peers.ask(txids, from);
             case FinalityEffect.Answer(long ticket, var outcome) ->

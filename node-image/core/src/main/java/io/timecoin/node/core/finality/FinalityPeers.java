@@ -1,12 +1,13 @@
 package io.timecoin.node.core.finality;
 
+import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -17,6 +18,7 @@ import io.timecoin.node.wire.FinalityMessage.GetFinality;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Sends transactions to all ready peers, and finality messages to those that support them. */
 public final class FinalityPeers {
@@ -25,6 +27,11 @@ public final class FinalityPeers {
     private final Step<NodeEffect> step;
     private final ReferenceRelayLimiter pace;
     private int asked;
+
+    /** The connections that have received this node's current probe, and its voter set. */
+    private Set<ConnectionId> probed = Set.of();
+
+    private long probedSet;
 
     public FinalityPeers(PeerTable table, LocalChain chain, Step<NodeEffect> step) {
         this.table = table;
@@ -35,10 +42,6 @@ public final class FinalityPeers {
 
     boolean isMember(ConnectionId connection) {
         return key(connection).filter(chain::isVoter).isPresent();
-    }
-
-    boolean isDialling() {
-        return table.isDialling(step.now());
     }
 
     boolean supportsFinality(ConnectionId connection) {
@@ -57,17 +60,27 @@ public final class FinalityPeers {
         NodeAction.Send.toAll(to, broadcast).ifPresent(step::add);
     }
 
-    void broadcast(FinalityMessage message) {
-        send(Capability.FINALITY, message);
+    /** Sends approvals to all peers. A probe alone skips those that have it: each new connection causes one. */
+    void broadcast(ApprovalBatch batch) {
+        List<ConnectionId> to = table.ready(peer -> peer.hasCapability(Capability.FINALITY));
+        if (batch.txids().equals(List.of(ApprovalProbe.TXID))) {
+            Set<ConnectionId> skipped = batch.set() == probedSet ? probed : Set.of();
+            probed = Set.copyOf(to);
+            probedSet = batch.set();
+            to = to.stream().filter(connection -> !skipped.contains(connection)).toList();
+        }
+        NodeAction.Send.toAll(to, FinalityWire.toWire(batch)).ifPresent(step::add);
+    }
+
+    /** Lets the next probe go to all peers. */
+    void renewProbe() {
+        probed = Set.of();
     }
 
     /** Broadcasts a message to the peers that support voter set changes. */
     void broadcastToMembers(FinalityMessage message) {
-        send(Capability.MEMBERSHIP, message);
-    }
 
-    private void send(String capability, FinalityMessage message) {
-        List<ConnectionId> to = table.ready(peer -> peer.hasCapability(capability));
+        List<ConnectionId> to = table.ready(peer -> peer.hasCapability(Capability.MEMBERSHIP));
         NodeAction.Send.toAll(to, message).ifPresent(step::add);
     }
 
@@ -101,6 +114,6 @@ public final class FinalityPeers {
     }
 
     private Optional<ConnectionId> connection(PublicKey key) {
-        return table.connection(NodeId.of(key)).filter(this::supportsFinality);
+        return table.connection(key).filter(this::supportsFinality);
     }
 }

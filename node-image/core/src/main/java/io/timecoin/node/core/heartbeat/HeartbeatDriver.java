@@ -27,9 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Sends and receives heartbeats and attestations. Reference nodes do not know the masternodes named in them. */
@@ -40,9 +38,6 @@ public final class HeartbeatDriver {
     /** A new standby delays its first heartbeat this long, until the voters have its registration too. */
     private static final Duration FIRST_HEARTBEAT_DELAY = Duration.ofSeconds(1);
 
-    /** How long a spare witness waits for the attestations of the others; less than the shortest heartbeat interval. */
-    private static final Duration SPARE_DELAY = Duration.ofSeconds(2);
-
     private final PublicKey own;
     private final LocalChain chain;
     private final Heartbeats heartbeats;
@@ -52,9 +47,7 @@ public final class HeartbeatDriver {
     private final MessageRelay relay;
     private final VoterActivity activity;
     private final Step<NodeEffect> step;
-
-    /** The attestations that this node holds back as a spare witness, by the heartbeat's author. */
-    private final Map<PublicKey, Attestation.Signed> spare = new TreeMap<>();
+    private final AttestationSender attestations;
 
     private boolean isFirstDue;
     private Optional<Heartbeat.Signed> newest = Optional.empty();
@@ -83,6 +76,7 @@ public final class HeartbeatDriver {
         this.relay = relay;
         this.activity = activity;
         this.step = step;
+        this.attestations = new AttestationSender(heartbeats, chain, peers, step, this::attest);
         heartbeats.setStandby(chain.membership().standby(own));
     }
 
@@ -106,7 +100,9 @@ public final class HeartbeatDriver {
                         toWire(signed, Optional.of(slots)));
             }
         });
-        step.add(new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), cadence.untilNext(step.now())));
+        Duration untilNext = cadence.untilNext(step.now());
+        attestations.heartbeatSent(untilNext);
+        step.add(new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), untilNext));
     }
 
     /** Schedules an early heartbeat for a standby that has just registered or caught up. */
@@ -155,7 +151,7 @@ public final class HeartbeatDriver {
         } else if (!heartbeats.isNewest(signed.heartbeat())) {
             heartbeats
                     .received(author, signed, step.now())
-                    .ifPresent(attestation -> attestInTurn(signed.heartbeat(), attestation));
+                    .ifPresent(attestation -> attestations.add(signed.heartbeat(), attestation));
             if (heartbeats.isNewest(signed.heartbeat())) {
                 activity.heartbeat(author, step.now());
                 relay.relay(from, author, message.signature(), message);
@@ -163,26 +159,14 @@ public final class HeartbeatDriver {
         }
     }
 
-    private void attestInTurn(Heartbeat heartbeat, Attestation.Signed attestation) {
-        switch (heartbeats.turn(
-                heartbeat, member -> peers.connection(member.nodeId()).isPresent())) {
-            case AT_ONCE -> attest(attestation);
-            case SPARE -> {
-                spare.put(heartbeat.publicKey(), attestation);
-                step.add(
-                        new NodeEffect.Arm(
-                                new NodeTimer.SpareAttestationDue(heartbeat.publicKey()),
-                                SPARE_DELAY));
-            }
-            case NEVER -> {}
-        }
+    /** Handles {@link NodeTimer.AttestationsDue}. */
+    public void attestationsDue() {
+        attestations.flush();
     }
 
-    /** Sends this node's spare attestation of a voter's heartbeat, if the first witnesses have not verified it. */
+    /** Handles {@link NodeTimer.SpareAttestationDue}. */
     public void spareAttestationDue(PublicKey author) {
-        Optional.ofNullable(spare.remove(author))
-                .filter(signed -> heartbeats.lacksWitnesses(signed.attestation().heartbeat()))
-                .ifPresent(this::attest);
+        attestations.spareDue(author);
     }
 
     private void receivedFromStandby(

@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Relays a voter's signed messages to nodes that have no direct connection to it (protocol.md, Connections). A node
@@ -38,7 +39,10 @@ public final class MessageRelay {
     private static final int STANDBY_RELAYS = 1;
 
     /** Relays rotate at this interval, because a relay may not be connected to the voter either. */
-    private static final Duration ROTATION_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MIN_ROTATION_INTERVAL = Duration.ofSeconds(10);
+
+    /** A rotation may cost a message to each relaying peer, so with many the interval is this for each. */
+    private static final Duration ROTATION_INTERVAL_PER_PEER = Duration.ofMillis(500);
 
     /** The time between checks for missing voters, which gives connections time to open or recover. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -63,6 +67,11 @@ public final class MessageRelay {
     private final SortedMap<ConnectionId, SortedSet<PublicKey>> asked = new TreeMap<>();
     private final Map<Signature, Instant> passed = new BoundedMap<>(DEDUP_CAPACITY);
 
+    /** The relays of each missing voter. They are kept for a turn, so that a new connection does not move them all. */
+    private final Map<PublicKey, List<ConnectionId>> chosen = new TreeMap<>();
+
+    private Instant turnBegan = Instant.MIN;
+    private long turn;
     private Instant nextPoll = Instant.MIN;
     private int skippedPolls;
 
@@ -145,8 +154,10 @@ public final class MessageRelay {
                         peer.hasCapability(Capability.RELAY)
                                 && peer.publicKey().filter(chain::isVoter).isPresent());
         SortedMap<ConnectionId, SortedSet<PublicKey>> now = new TreeMap<>();
-        if (!relays.isEmpty()) {
-            missing.forEach(author -> choose(relays, author, now));
+        rotateIfDue(relays.size());
+        for (PublicKey author : missing) {
+            relaysOf(author, relays)
+                    .forEach(relay -> now.computeIfAbsent(relay, _ -> new TreeSet<>()).add(author));
         }
         Set<ConnectionId> told = new TreeSet<>(asked.keySet());
         told.addAll(now.keySet());
@@ -163,21 +174,39 @@ public final class MessageRelay {
     private List<PublicKey> disconnectedVoters() {
         return chain.members().members().stream()
                 .filter(member -> !member.publicKey().equals(own))
-                .filter(member -> peers.connection(member.nodeId()).isEmpty())
+                .filter(member -> peers.connection(member.publicKey()).isEmpty())
                 .map(Member::publicKey)
                 .toList();
     }
 
-    private void choose(
-            List<ConnectionId> relays,
-            PublicKey author,
-            SortedMap<ConnectionId, SortedSet<PublicKey>> chosen) {
-        long turn = step.now().getEpochSecond() / ROTATION_INTERVAL.toSeconds();
-        int count = chain.membership().standby(own).isPresent() ? STANDBY_RELAYS : RELAYS;
-        int first = Math.floorMod(author.hashCode() + turn * count, relays.size());
-        for (int i = 0; i < Math.min(count, relays.size()); i++) {
-            chosen.computeIfAbsent(relays.get((first + i) % relays.size()), _ -> new TreeSet<>())
-                    .add(author);
+    private void rotateIfDue(int relays) {
+        long millis =
+                Math.max(
+                        MIN_ROTATION_INTERVAL.toMillis(),
+                        ROTATION_INTERVAL_PER_PEER.toMillis() * relays);
+        if (step.now().isBefore(turnBegan) || !step.now().isBefore(turnBegan.plusMillis(millis))) {
+            turnBegan = step.now();
+            turn++;
+            chosen.clear();
         }
+    }
+
+    /** Returns an author's relays for this turn, and chooses again if one is gone or there were too few. */
+    private List<ConnectionId> relaysOf(PublicKey author, List<ConnectionId> candidates) {
+        int count =
+                Math.min(
+                        chain.membership().standby(own).isPresent() ? STANDBY_RELAYS : RELAYS,
+                        candidates.size());
+        List<ConnectionId> relays = chosen.getOrDefault(author, List.of());
+        if (relays.size() != count || !candidates.containsAll(relays)) {
+            long first = author.hashCode() + turn * count;
+            relays =
+                    IntStream.range(0, count)
+                            .mapToObj(i ->
+                                    candidates.get(Math.floorMod(first + i, candidates.size())))
+                            .toList();
+            chosen.put(author, relays);
+        }
+        return relays;
     }
 }

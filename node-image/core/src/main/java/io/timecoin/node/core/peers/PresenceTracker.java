@@ -4,9 +4,9 @@ import io.timecoin.node.consensus.ConsensusView;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.state.LocalChain;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  */
 public final class PresenceTracker {
     /** A voter that is not connected to all others repeats its notice this often, whatever the block interval. */
-    static final Duration NOTICE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MIN_NOTICE_INTERVAL = Duration.ofSeconds(5);
+
+    /** In a large set the interval is this per voter: one stopped voter makes all others repeat theirs to all. */
+    private static final Duration NOTICE_INTERVAL_PER_VOTER = Duration.ofMillis(500);
 
     /** Copies of one notice arrive through several relays within this time. */
     static final Duration DEDUP_WINDOW = Duration.ofSeconds(2);
@@ -58,17 +61,26 @@ public final class PresenceTracker {
         this.step = step;
     }
 
+    /** Returns how often a voter of this set repeats its notice while it lacks a connection. */
+    static Duration noticeInterval(MemberSet voters) {
+        return Duration.ofMillis(
+                Math.clamp(
+                        NOTICE_INTERVAL_PER_VOTER.toMillis() * voters.size(),
+                        MIN_NOTICE_INTERVAL.toMillis(),
+                        MAX_NOTICE_INTERVAL.toMillis()));
+    }
+
     /** Records a valid notice from this voter. */
     void noticeReceived(PublicKey member) {
         Duration gap =
                 Optional.ofNullable(relayed.get(member))
                         .map(last -> Duration.between(last.at(), step.now()))
-                        .orElse(NOTICE_INTERVAL);
+                        .orElse(noticeInterval(chain.members()));
         if (gap.abs().compareTo(DEDUP_WINDOW) >= 0) {
             long millis =
                     Math.clamp(
                             gap.toMillis(),
-                            NOTICE_INTERVAL.toMillis(),
+                            noticeInterval(chain.members()).toMillis(),
                             MAX_NOTICE_INTERVAL.toMillis());
             relayed.put(member, new Relayed(step.now(), Duration.ofMillis(millis)));
         }
@@ -84,7 +96,9 @@ public final class PresenceTracker {
     public void armTimer() {
         if (!armed) {
             armed = true;
-            step.add(new NodeEffect.Arm(new NodeTimer.PresenceDue(), NOTICE_INTERVAL));
+            step.add(
+                    new NodeEffect.Arm(
+                            new NodeTimer.PresenceDue(), noticeInterval(chain.members())));
         }
     }
 
@@ -149,7 +163,7 @@ public final class PresenceTracker {
     }
 
     private Optional<PeerStatus> connection(PublicKey member) {
-        return peers.connection(NodeId.of(member)).flatMap(peers::status);
+        return peers.connection(member).flatMap(peers::status);
     }
 
     private Stream<PublicKey> others() {

@@ -5,7 +5,6 @@ import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.state.LocalChain;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.Step;
@@ -51,7 +50,7 @@ public final class PeerHeights {
             if (next < known.size() && known.get(next).equals(signed)) {
                 next++;
             } else {
-                peers.connection(NodeId.of(signed.voter()))
+                peers.connection(signed.voter())
                         .ifPresent(peer -> peers.updateHeight(peer, certificate.height()));
             }
         }
