@@ -24,6 +24,9 @@ public final class VirtualCpu {
     /** Locking a payment, or committing it with a block. */
     private static final Duration STORED_PAYMENT = Duration.ofNanos(100_000);
 
+    /** Encoding a UTXO change for a commit. */
+    private static final Duration ENCODED_CHANGE = Duration.ofNanos(5_000);
+
     private Duration used = Duration.ZERO;
     private Duration charged = Duration.ZERO;
     private double speed = Double.POSITIVE_INFINITY;
@@ -57,6 +60,12 @@ public final class VirtualCpu {
         Duration work = used.minus(charged);
         charged = used;
         return Duration.ofNanos(Math.round((double) work.toNanos() / speed));
+    }
+
+    /** Returns how long a background thread encodes UTXO changes. It is never zero, so that events can intervene. */
+    Duration timeToEncode(int changes) {
+        return Duration.ofNanos(
+                Math.round((double) ENCODED_CHANGE.toNanos() * changes / Math.min(1, speed)));
     }
 
     private static Duration cost(NodeEffect effect) {

@@ -338,6 +338,10 @@ public final class VirtualNode {
             case NodeAction.Send(List<ConnectionId> to, Message message) -> send(to, message);
             case NodeAction.RecoveryAnswered(_, RecoveryAnswer given) ->
                     answer = Optional.of(given);
+            case NodeAction.PrepareCommit(var block, var changes) ->
+                    afterUnlessCrashed(
+                            cpu.timeToEncode(changes.size()),
+                            () -> deliver(new NodeEvent.CommitPrepared(block.height())));
             case NodeAction.Dial(PeerAddress to) -> network.dial(this, to);
             case NodeAction.Encrypt _ ->
                     throw new AssertionError("virtual links do not support encryption");

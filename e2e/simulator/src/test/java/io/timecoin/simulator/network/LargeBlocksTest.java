@@ -5,32 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusTimeout;
+import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.simulator.actor.Treasury;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node validates a large block in slices, and handles other events between them. */
+/** A node validates a large block in slices, prepares its commit in the background, and handles other events meanwhile. */
 class LargeBlocksTest {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int SLICES = 4;
 
     /** Two payments with this many outputs fill a slice. */
-    private static final int OUTPUTS = 1_100;
+    private static final int OUTPUTS = 275;
 
     /** Each node once for each time that it paused. */
     private final List<VirtualNode> pauses = new ArrayList<>();
 
     private Consumer<VirtualNode> atFirstPause = _ -> {};
+    private final Set<VirtualNode> preparing = new HashSet<>();
+    private Consumer<VirtualNode> atFirstPreparation = _ -> {};
+    private final List<VirtualNode> syncs = new ArrayList<>();
     private final VirtualNetwork network =
             new Simulation(1, List.of(this::performed))
                     .network(4, INTERVAL, Treasury.allocations());
@@ -83,7 +91,48 @@ class LargeBlocksTest {
         assertThat(network.nodes()).allMatch(node -> node.incarnation() > 1);
     }
 
+    @Test
+    void theBlockIsCommittedAfterEachNodeHasCrashedBetweenDecisionAndCommit() {
+        atFirstPreparation =
+                node -> {
+                    assertThat(node.height()).isLessThan(height);
+                    node.crash();
+                    network.start(node);
+                };
+
+        awaitBlock();
+
+        assertThat(network.nodes())
+                .filteredOn(node -> node.incarnation() > 1)
+                .hasSizeGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void precommitsThatArriveBetweenDecisionAndCommitAreInTheCertificate() {
+        assertThat(awaitBlock().certificate().signatures()).hasSize(4);
+        assertThat(preparing).hasSize(4);
+    }
+
+    @Test
+    void aNodeThatGetsTheCertificateDoesNotDownloadTheBlockAgain() {
+        VirtualNode deaf = network.leader(1);
+        network.conditions()
+                .drop((_, to, message) ->
+                        to == deaf && message instanceof ConsensusMessage.BlockVote);
+        syncs.clear();
+
+        awaitBlock();
+
+        assertThat(syncs).isEmpty();
+    }
+
     private void performed(VirtualNode node, NodeEffect effect) {
+        if (effect instanceof NodeAction.PrepareCommit && preparing.add(node)) {
+            network.after(Duration.ZERO, () -> atFirstPreparation.accept(node));
+        }
+        if (effect instanceof NodeReport.SyncStarted) {
+            syncs.add(node);
+        }
         if (effect instanceof NodeEffect.Arm(NodeTimer.ValidationDue _, _)) {
             if (!pauses.contains(node)) {
                 network.after(Duration.ZERO, () -> atFirstPause.accept(node));

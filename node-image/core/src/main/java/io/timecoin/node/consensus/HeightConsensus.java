@@ -1,5 +1,6 @@
 package io.timecoin.node.consensus;
 
+import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.HeightContext;
@@ -139,6 +140,13 @@ public final class HeightConsensus {
     /** The certificate, once decided, with all precommits seen since. */
     public Optional<CommitCertificate> certificate() {
         return decided.map(DecidedHeight::certificate);
+    }
+
+    /** The block with its {@link #certificate}, once decided. */
+    public Optional<CertifiedBlock> decision() {
+        return certificate()
+                .map(commit ->
+                        new CertifiedBlock(blocks.find(commit.block()).orElseThrow(), commit));
     }
 
     private void handle(ConsensusEvent event) {

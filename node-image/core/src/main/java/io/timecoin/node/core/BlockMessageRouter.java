@@ -90,7 +90,10 @@ record BlockMessageRouter(
         if (isVoter(from)) {
             consensus.received(from, commit, commit.height());
         }
-        proved(from, commit.height(), Optional.of(commit));
+        // Block sync would download a block that is already here, and pause approvals meanwhile.
+        if (!driver.isProcessing(commit.height(), commit.blockHash())) {
+            proved(from, commit.height(), Optional.of(commit));
+        }
     }
 
     void received(ConnectionId from, ExtensionMessage message) {

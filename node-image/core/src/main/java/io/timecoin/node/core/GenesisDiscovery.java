@@ -55,6 +55,7 @@ public final class GenesisDiscovery {
                     NodeEvent.Submitted _,
                     NodeEvent.RecoveryRequested _,
                     NodeEvent.RecoveriesAccepted _,
+                    NodeEvent.CommitPrepared _,
                     NodeEvent.RolloutKnown _,
                     NodeEvent.Endorsed _,
                     NodeEvent.ShutdownRequested _ -> {}

@@ -29,17 +29,14 @@ import io.timecoin.node.core.state.VoterActivity;
 import io.timecoin.node.core.sync.ConflictingVoters;
 import io.timecoin.node.core.sync.PeerHeights;
 import io.timecoin.node.core.sync.SyncDriver;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.masternode.Member;
-import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.recovery.RecoveryState;
@@ -49,13 +46,10 @@ import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.GenesisMessage;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.WireLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * The whole node as one deterministic state machine: it takes an event and the time, and returns effects in the order
@@ -68,8 +62,7 @@ public final class NodeCore {
     private final Step<NodeEffect> step = new Step<>();
     private final PeerEffectHandler performer =
             new PeerEffectHandler(step, this::peerReady, this::peerDisconnected, this::received);
-    private final VoterActivity activity;
-    private final PublicKey own;
+
     private final LocalChain chain;
     private final PeerTable peers;
     private final MessageRelay relay;
@@ -90,13 +83,13 @@ public final class NodeCore {
     private final BlockMessageRouter chainMessages;
     private final StatusView statusView;
     private final MessageRouter router;
-    private MemberSet membersSeen;
+    private final VoterConnections voters;
 
     /** Creates a node that resumes from its stored state. It does nothing until {@link NodeEvent.Started}. */
     public NodeCore(NodeSettings settings, SignatureVerifier signatures, StoredChain found) {
         chain = new LocalChain(settings, signatures, found, step);
         Duration interval = Duration.ofSeconds(settings.genesis().blockIntervalSeconds());
-        activity = new VoterActivity();
+        VoterActivity activity = new VoterActivity();
         BlockBudget budget = new BlockBudget(interval);
         peers =
                 new PeerTable(
@@ -104,7 +97,7 @@ public final class NodeCore {
                         settings.local(),
                         signatures,
                         chain.members().members().stream().map(Member::nodeId).toList());
-        own = settings.local().signer().publicKey();
+        PublicKey own = settings.local().signer().publicKey();
         relay = new MessageRelay(own, chain, peers, step);
         presence = new PresenceTracker(own, chain, peers, step);
         consensusPeers = new ConsensusPeers(own, chain, peers, step);
@@ -151,7 +144,7 @@ public final class NodeCore {
                 new ConsensusRouter(own, signatures, chain, driver, consensusPeers, relay, step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
-        membersSeen = chain.members();
+
         ConflictingVoters conflicting = new ConflictingVoters(chain, peers, consensus);
         sync =
                 new SyncDriver(
@@ -164,6 +157,7 @@ public final class NodeCore {
                         conflicting,
                         activity,
                         step);
+        voters = new VoterConnections(own, chain, peers, performer, sync, presence, activity);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
         ReadinessCheck readiness =
                 new ReadinessCheck(own, chain, peers, presence, driver, sync, finality);
@@ -219,6 +213,7 @@ public final class NodeCore {
             case NodeEvent.RecoveriesAccepted(var ids) -> recovery.configure(ids);
             case NodeEvent.Endorsed(var masternodes) -> seats.endorsed(masternodes);
             case NodeEvent.ShutdownRequested(Duration grace) -> shutdown.onShutdownRequested(grace);
+            case NodeEvent.CommitPrepared(long height) -> driver.commitPrepared(height);
             case NodeEvent.TimerFired(NodeTimer timer) -> timerFired(timer);
         }
         advance();
@@ -316,7 +311,7 @@ public final class NodeCore {
         driver.skipAbsentLeaders(presence::cannotPropose);
         processCommitted();
         recovery.recheck();
-        applyVoterChanges();
+        voters.recheck(step.now());
         shutdown.recheck();
         relay.recheck();
         sync.recheck();
@@ -341,28 +336,6 @@ public final class NodeCore {
         }
     }
 
-    /** Applies a change of the voter set to the peer table, block sync and the message size limits. */
-    private void applyVoterChanges() {
-        MemberSet members = chain.members();
-        if (members.equals(membersSeen)) {
-            return;
-        }
-        members.members().stream()
-                .map(Member::publicKey)
-                .filter(key -> !membersSeen.contains(key))
-                .forEach(key -> activity.joined(key, chain.height()));
-        membersSeen = members;
-        SortedSet<NodeId> nodes = new TreeSet<>();
-        members.members().forEach(member -> nodes.add(member.nodeId()));
-        performer.perform(peers.step(new PeerEvent.MembersChanged(nodes), step.now()));
-        sync.membersChanged(members, nodes);
-
-        presence.armTimer();
-        for (ConnectionId connection : peers.ready()) {
-            peers.peer(connection).ifPresent(peer -> setMessageLimit(connection, peer));
-        }
-    }
-
     private boolean mayApprove() {
         return sync.isIdle() && driver.mayApprove();
     }
@@ -375,33 +348,14 @@ public final class NodeCore {
     }
 
     private void peerReady(ConnectionId connection, PeerInfo peer) {
-        setMessageLimit(connection, peer);
+        voters.setMessageLimit(connection, peer);
         notices.peerReady(connection, peer);
         heartbeats.peerReady(connection, peer);
         finality.peerReady(connection, peer);
         if (consensusPeers.supportsConsensus(connection)) {
-            peer.nodeId().ifPresent(node -> sync.peerReady(connection, node, isMember(peer)));
+            peer.nodeId().ifPresent(node -> sync.peerReady(connection, node, voters.isVoter(peer)));
         }
         shutdown.connectionsChanged(peer);
-    }
-
-    /**
-     * Only voters, configured peers and, on a non-voter, dialled peers may send blocks: a syncing node may know none of
-     * the current voters, while a voter dials untrusted peers too.
-     */
-    private void setMessageLimit(ConnectionId connection, PeerInfo peer) {
-        boolean isChosen =
-                peers.isConfigured(connection)
-                        || (peer.direction() == Direction.OUTBOUND && !chain.isVoter(own));
-        boolean servesBlocks = isMember(peer) || (isChosen && !peer.isReference());
-        performer.setMessageLimit(
-                connection,
-                peer,
-                servesBlocks ? WireLimits.LINE_BYTES : WireLimits.UNTRUSTED_LINE_BYTES);
-    }
-
-    private boolean isMember(PeerInfo peer) {
-        return peer.publicKey().filter(chain::isVoter).isPresent();
     }
 
     private void peerDisconnected(ConnectionId connection, PeerInfo peer) {

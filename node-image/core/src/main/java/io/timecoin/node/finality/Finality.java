@@ -66,11 +66,11 @@ public final class Finality {
             Collections.newSetFromMap(new BoundedMap<>(MAX_RECENTLY_CONFIRMED));
 
     private final Step<FinalityEffect> step = new Step<>();
-    private final Locks locks;
+
     private final MempoolView contents;
     private final Rebroadcaster rebroadcaster;
     private final SpendableOutputs outputs;
-    private final FinalityNotifier announcements;
+    private final MempoolCleaner cleaner;
     private final LockHandover handover;
     private final Approvals approvals;
     private final ApprovalProbe probe;
@@ -90,7 +90,7 @@ public final class Finality {
         this.own = own;
         this.stored = stored;
         this.set = chain.set();
-        this.locks = new Locks(stored);
+        Locks locks = new Locks(stored);
         this.early = new EarlyApprovals(chain);
         Orphans orphans = new Orphans();
         Certificates certificates = new Certificates(stored, step);
@@ -98,7 +98,7 @@ public final class Finality {
         this.contents = new MempoolView(chain, pool, stored, certificates);
         this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);
         this.outputs = new SpendableOutputs(chain, pool, locks);
-        this.announcements = new FinalityNotifier(chain, outputs, step);
+
         this.handover =
                 new LockHandover(
                         chain,
@@ -116,6 +116,15 @@ public final class Finality {
                         chain, rules.chainId(), own, pool, locks, handover, step, this::approved);
         this.certifier =
                 new Certifier(chain, rules, pool, orphans, outputs, approvals, certificates, step);
+        this.cleaner =
+                new MempoolCleaner(
+                        pool,
+                        confirmed,
+                        early,
+                        locks,
+                        certifier,
+                        new FinalityNotifier(chain, outputs, step),
+                        step);
         this.intake =
                 new TransactionIntake(
                         chain,
@@ -260,6 +269,7 @@ public final class Finality {
         switch (timer) {
             case APPROVE -> approvals.flush();
             case RESEND -> resend();
+            case CLEAN -> cleaner.nextSlice();
             case TAKEOVER -> handover.onTimer();
         }
     }
@@ -308,26 +318,13 @@ public final class Finality {
     }
 
     private void committed(Block block) {
-        List<Transaction> spends = block.transactions().stream().skip(1).toList();
-        for (Transaction transaction : spends) {
-            Hash txid = transaction.txid();
-            confirmed.add(txid);
-            early.take(txid);
-            pool.find(txid).ifPresent(certifier::remove);
-            for (PendingTransaction rival : pool.conflicts(txid, transaction.spends())) {
-                certifier.drop(rival, "an input was spent by " + txid);
-            }
-            for (OutPoint outpoint : transaction.spends()) {
-                locks.spent(outpoint);
-            }
-            announcements.confirmed(transaction, block);
-        }
+        List<Transaction> newParents = cleaner.committed(block);
         handover.committed(block);
         // Switch sets first: no approval from the previous set may count in the new one.
         if (chain.set() != set) {
             beginSet();
         }
-        for (Transaction transaction : spends) {
+        for (Transaction transaction : newParents) {
             for (PendingTransaction child : pool.childrenOf(transaction.txid())) {
                 certifier.advance(child);
             }
@@ -336,6 +333,7 @@ public final class Finality {
 
     /** Starts a new voter set. Approvals are valid in one set only, so pending transactions need new ones. */
     private void beginSet() {
+        cleaner.finish();
         set = chain.set();
         early.clear();
         probe.request();

@@ -55,7 +55,8 @@ public final class MempoolView {
         long bytes = 0;
         long fees = 0;
         for (PendingTransaction next : pool.certified()) {
-            if (!longChains && pool.isChainTooLong(next.transaction().spends())) {
+            if (!next.isUnconfirmed()
+                    || (!longChains && pool.isChainTooLong(next.transaction().spends()))) {
                 continue;
             }
             bytes += next.bytes();
@@ -87,12 +88,15 @@ public final class MempoolView {
 
     /** Returns the status of a mempool transaction. */
     public Optional<PendingView> pending(Hash txid) {
-        return pool.find(txid).map(this::view);
+        return pool.find(txid).filter(PendingTransaction::isUnconfirmed).map(this::view);
     }
 
     /** Returns all mempool transactions in arrival order. */
     public List<PendingView> pending() {
-        return pool.all().stream().map(this::view).toList();
+        return pool.all().stream()
+                .filter(PendingTransaction::isUnconfirmed)
+                .map(this::view)
+                .toList();
     }
 
     /** Returns the stored certificate of a transaction, which may already be in a block. */

@@ -40,6 +40,7 @@ public final class BatchWriter {
     private Optional<Bytes> record = Optional.empty();
     private Optional<Long> rebuildFor = Optional.empty();
     private Optional<IndexBacklog.Entry> unindexed = Optional.empty();
+    private Bytes unindexedPages = Bytes.EMPTY;
 
     /**
      * Starts an empty batch.
@@ -55,14 +56,17 @@ public final class BatchWriter {
         this.index = TransactionIndex.of(format, database.rows());
     }
 
-    /** Adds the writes, and returns the block whose indexing is deferred to the {@link IndexBacklog}. */
-    Optional<IndexBacklog.Entry> put(List<Write> batch) {
-        batch.forEach(this::put);
+    /**
+     * Adds the writes, and returns the block whose indexing is deferred to the {@link IndexBacklog}.
+     *
+     * @param prepared the commit of the first block, if this writer continues its rows
+     */
+    Optional<IndexBacklog.Entry> put(List<Write> batch, Optional<PreparedCommit> prepared) {
+        batch.forEach(write -> put(write, prepared));
         if (!hasJournal || unindexed.filter(IndexBacklog.Entry::isLarge).isEmpty()) {
             putIndex();
         }
-        unindexed.ifPresent(
-                entry -> writes.put(Column.META, IndexBacklog.KEY, entry.encodePages()));
+        unindexed.ifPresent(_ -> writes.put(Column.META, IndexBacklog.KEY, unindexedPages));
         if (hasJournal) {
             journal.finish();
         } else {
@@ -98,9 +102,9 @@ public final class BatchWriter {
         return Optional.empty();
     }
 
-    private void put(Write write) {
+    private void put(Write write, Optional<PreparedCommit> prepared) {
         switch (write) {
-            case Write.Commit commit -> put(commit);
+            case Write.Commit commit -> putCommit(commit, prepared.filter(_ -> commits.isEmpty()));
             case Write.ReplaceCertificate(CommitCertificate certificate) -> put(certificate);
             case Write.Lock(Transaction transaction, long lockedAt) ->
                     journal.add(new JournalEntry.Locked(transaction, lockedAt));
@@ -148,15 +152,19 @@ public final class BatchWriter {
         }
     }
 
-    private void put(Write.Commit commit) {
+    private void putCommit(Write.Commit commit, Optional<PreparedCommit> prepared) {
         commits.add(commit);
         Block block = commit.block().block();
-        writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
         put(commit.block().certificate());
         putIndex();
-        new CommitWriter(index, writes).putState(block, commit.changes(), commit.membership());
-        unindexed =
-                Optional.of(new IndexBacklog.Entry(block, commit.changes(), journal.decide(block)));
+        if (prepared.isEmpty()) {
+            CommitWriter.putBlock(writes, block, commit.changes());
+        }
+        commit.membership()
+                .ifPresent(changed -> CommitWriter.putMembership(writes, block, changed));
+        JournalRelease release = journal.decide(block, prepared.map(PreparedCommit::release));
+        unindexed = Optional.of(new IndexBacklog.Entry(block, commit.changes(), release.pages()));
+        unindexedPages = release.encodedPages();
     }
 
     private void putIndex() {

@@ -2,8 +2,10 @@ package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
 import io.timecoin.node.core.event.Write;
@@ -125,6 +127,14 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         synchronized (oldBlocks) {
             writer.write(this, batch);
         }
+    }
+
+    /**
+     * Returns a task that encodes the next block's rows, so that {@link #write} of its commit is brief. Call it on the
+     * writing thread, and run the task on another. The commit has the same result whether or not the task has run.
+     */
+    public Runnable prepareCommit(Block block, List<UtxoChange> changes) {
+        return writer.prepareCommit(this, block, changes);
     }
 
     StoreWriter writer() {
@@ -379,6 +389,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     @Override
     public void close() {
         database.close();
+        writer.discardPrepared();
         release.run();
     }
 }

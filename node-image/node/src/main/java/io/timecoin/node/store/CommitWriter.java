@@ -40,12 +40,18 @@ public final class CommitWriter {
             List<UtxoChange> changes,
             Optional<Membership> membership,
             Map<Hash, Long> pages) {
-        putState(block, changes, membership);
+        putOutputs(writes, block, changes);
+        membership.ifPresent(changed -> putMembership(writes, block, changed));
         putIndex(block, changes, pages);
     }
 
-    /** The part of {@link #put} that the next block builds on. */
-    void putState(Block block, List<UtxoChange> changes, Optional<Membership> membership) {
+    /** Adds the rows of a new head that depend on nothing in the store: the block, its UTXO changes and undo data. */
+    static void putBlock(RowWriter writes, Block block, List<UtxoChange> changes) {
+        writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
+        putOutputs(writes, block, changes);
+    }
+
+    private static void putOutputs(RowWriter writes, Block block, List<UtxoChange> changes) {
         List<Utxo> spent = new ArrayList<>();
         for (UtxoChange change : changes) {
             putOutput(writes, change);
@@ -56,13 +62,15 @@ public final class CommitWriter {
         if (!spent.isEmpty()) {
             writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
         }
-        if (membership.isPresent()) {
-            writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(membership.get()));
-            writes.put(Column.CHANGES, StoreCodec.key(block.height()), Bytes.EMPTY);
-        }
     }
 
-    /** The rest of {@link #put}: the owner, location, spender and history indexes. */
+    /** Adds the membership after a block that changes it. */
+    static void putMembership(RowWriter writes, Block block, Membership membership) {
+        writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(membership));
+        writes.put(Column.CHANGES, StoreCodec.key(block.height()), Bytes.EMPTY);
+    }
+
+    /** Adds the owner, location, spender and history indexes. */
     void putIndex(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
         putOwners(changes);
         putTransactions(block, 0, block.transactions().size(), spentOutputs(changes), pages);

@@ -76,15 +76,6 @@ final class IndexBacklog {
         private static int start(List<?> list, int part, int count) {
             return Math.toIntExact((long) list.size() * part / count);
         }
-
-        /** The value of {@link #KEY}. */
-        Bytes encodePages() {
-            BincodeWriter out = new BincodeWriter();
-            return out.list(
-                            List.copyOf(pages.entrySet()),
-                            page -> out.raw(page.getKey().bytes()).u64(page.getValue()))
-                    .toBytes();
-        }
     }
 
     private final Database database;
@@ -132,6 +123,15 @@ final class IndexBacklog {
                                                     image,
                                                     IndexBacklog::decodePages)));
                 });
+    }
+
+    /** Returns the value of {@link #KEY}. */
+    static Bytes encodePages(Map<Hash, Long> pages) {
+        BincodeWriter out = new BincodeWriter();
+        return out.list(
+                        List.copyOf(pages.entrySet()),
+                        page -> out.raw(page.getKey().bytes()).u64(page.getValue()))
+                .toBytes();
     }
 
     private static Map<Hash, Long> decodePages(Bytes image) {

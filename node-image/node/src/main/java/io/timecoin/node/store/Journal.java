@@ -42,6 +42,7 @@ final class Journal {
     private long transactionBytes;
     private long lastRow;
     private long deletedBelow;
+    private long evictions;
 
     /** A value with the row that holds it. Each map has the oldest row first. */
     private record RowValue<T>(T value, long row) {}
@@ -138,6 +139,7 @@ final class Journal {
 
     /** Removes and returns the contents of the rows below this one. */
     synchronized Evicted evictBelow(long row) {
+        evictions++;
         Evicted evicted =
                 new Evicted(
                         removeBelow(locks, row),
@@ -173,6 +175,11 @@ final class Journal {
         long before = deletedBelow;
         deletedBelow = oldestRow();
         return before;
+    }
+
+    /** Returns how often entries have been evicted since startup. */
+    synchronized long evictions() {
+        return evictions;
     }
 
     synchronized long lastRow() {

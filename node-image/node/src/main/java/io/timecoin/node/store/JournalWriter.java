@@ -1,16 +1,12 @@
 package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
-import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.codec.JournalCodec;
 import io.timecoin.node.store.codec.JournalEntry;
-import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
@@ -19,7 +15,6 @@ import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RowNumbers;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +42,7 @@ public final class JournalWriter {
     private final RowWriter writes;
     private final long row;
     private long awaited;
-    private final List<JournalEntry> entries = new ArrayList<>();
+    private final List<Bytes> entries = new ArrayList<>();
     private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
 
     /** The certificates of this write's pages, which cannot be read back yet. */
@@ -69,8 +64,12 @@ public final class JournalWriter {
     }
 
     void add(JournalEntry entry) {
+        add(entry, JournalCodec.encode(entry));
+    }
+
+    void add(JournalEntry entry, Bytes encoded) {
         journal.apply(entry, row);
-        entries.add(entry);
+        entries.add(encoded);
     }
 
     void addCertificate(FinalityCertificate certificate) {
@@ -80,44 +79,22 @@ public final class JournalWriter {
     /**
      * Releases the locks and transactions that a block decides.
      *
-     * @return the page with the certificate of each transaction that has one
+     * @param prepared the result of an earlier lookup for this block
      */
-    Map<Hash, Long> decide(Block block) {
-        seal(1);
+    JournalRelease decide(Block block, Optional<JournalRelease> prepared) {
+        sealAll();
         awaited = block.height() + 1;
-        List<Hash> txids = block.transactions().stream().map(Transaction::txid).toList();
-        List<OutPoint> spent =
-                block.transactions().stream()
-                        .flatMap(transaction -> transaction.spends().stream())
-                        .toList();
-        Map<Hash, Long> pageOf = new HashMap<>();
-        txids.forEach(txid -> journal.page(txid).ifPresent(page -> pageOf.put(txid, page)));
-        if (!spent.isEmpty()) {
-            releaseEvicted(txids, spent);
-            deleteIfPresent(Column.FINALITY, pageOf.keySet());
-            add(new JournalEntry.Decided(txids, spent));
-        }
-        return pageOf;
+        JournalRelease release =
+                prepared.filter(earlier -> earlier.isCurrent(journal))
+                        .orElseGet(() ->
+                                new JournalRelease(block, journal, rows, journal.evictions()));
+        release.applyTo(this, writes);
+        return release;
     }
 
-    private void releaseEvicted(List<Hash> txids, List<OutPoint> spent) {
-        List<Bytes> keys =
-                rows.isKnownEmpty(Column.LOCKS)
-                        ? List.of()
-                        : spent.stream().map(Bincode::encode).toList();
-        for (Database.Row lock : rows.getAll(Column.LOCKS, keys)) {
-            writes.delete(Column.LOCKS, lock.key());
-            writes.delete(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes());
-        }
-        deleteIfPresent(Column.PENDING, txids);
-    }
-
-    /** Deletes only existing rows: they are rare, and a lookup costs less than a delete. */
-    private void deleteIfPresent(Column column, Collection<Hash> txids) {
-        if (!rows.isKnownEmpty(column)) {
-            rows.getAll(column, txids.stream().map(Hash::bytes).toList())
-                    .forEach(row -> writes.delete(column, row.key()));
-        }
+    /** Gives every certificate a page. */
+    void sealAll() {
+        seal(1);
     }
 
     /** Fills pages while at least this many certificates are unsealed. */
@@ -150,7 +127,7 @@ public final class JournalWriter {
     void finish() {
         seal(CertificatePage.CAPACITY);
         if (!entries.isEmpty()) {
-            writes.put(Column.JOURNAL, StoreCodec.key(row), JournalCodec.encode(entries));
+            writes.put(Column.JOURNAL, StoreCodec.key(row), JournalCodec.row(entries));
         }
         evictBelow(RowNumbers.first(awaited - MAX_AGE));
         while (journal.transactionBytes() > MAX_BYTES) {

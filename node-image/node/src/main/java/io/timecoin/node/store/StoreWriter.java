@@ -1,5 +1,7 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
@@ -24,6 +26,9 @@ final class StoreWriter {
 
     /** The height above the head, once the writing thread has read it. */
     private OptionalLong awaited = OptionalLong.empty();
+
+    /** Guarded by this. */
+    private Optional<PreparedCommit> prepared = Optional.empty();
 
     StoreWriter(
             Path directory,
@@ -61,19 +66,68 @@ final class StoreWriter {
     void write(ChainStore store, List<Write> batch) {
         Optional<Write.Commit> last = BatchWriter.last(batch, Write.Commit.class);
         if (last.isEmpty()) {
-            var _ = writeRows(store, batch);
+            var _ = writeRows(store, batch, Optional.empty());
             return;
         }
-        backlog.commit(() -> writeRows(store, batch));
+        backlog.commit(() -> writeRows(store, batch, takePrepared(batch)));
         awaited = OptionalLong.empty();
         migrateIfDue(
                 new StorageFormats.Trigger.BlockStored(
                         last.get().block().block().header().version()));
     }
 
-    private Optional<IndexBacklog.Entry> writeRows(ChainStore store, List<Write> batch) {
-        return database.writeAndReturn(
-                writes -> new BatchWriter(database, writes, store, format()).put(batch));
+    private Optional<IndexBacklog.Entry> writeRows(
+            ChainStore store, List<Write> batch, Optional<PreparedCommit> begun) {
+        return database.whileOpen(() -> {
+            try (RowWriter rows = begun.map(PreparedCommit::rows).orElseGet(database::newBatch)) {
+                Optional<IndexBacklog.Entry> unindexed =
+                        new BatchWriter(database, rows, store, format()).put(batch, begun);
+                database.write(rows);
+                return unindexed;
+            }
+        });
+    }
+
+    /** See {@link ChainStore#prepareCommit}. */
+    Runnable prepareCommit(ChainStore store, Block block, List<UtxoChange> changes) {
+        if (journal.unsealedCount() > 0) {
+            database.write(writes -> {
+                JournalWriter sealing = journalWrites(store, writes);
+                sealing.sealAll();
+                sealing.finish();
+            });
+        }
+        long evictions = journal.evictions();
+        return () ->
+                database.whileOpen(() -> {
+                    backlog.catchUp();
+                    JournalRelease release =
+                            new JournalRelease(block, journal, database.rows(), evictions);
+                    RowWriter rows = database.newBatch();
+                    CommitWriter.putBlock(rows, block, changes);
+                    keep(new PreparedCommit(block.hash(), rows, release));
+                    return block;
+                });
+    }
+
+    private synchronized void keep(PreparedCommit commit) {
+        discardPrepared();
+        prepared = Optional.of(commit);
+    }
+
+    private synchronized Optional<PreparedCommit> takePrepared(List<Write> batch) {
+        Optional<PreparedCommit> taken = prepared.filter(commit -> commit.isFor(batch));
+        if (taken.isEmpty()) {
+            discardPrepared();
+        }
+        prepared = Optional.empty();
+        return taken;
+    }
+
+    /** Frees a prepared commit that no write has used. */
+    synchronized void discardPrepared() {
+        prepared.ifPresent(commit -> commit.rows().close());
+        prepared = Optional.empty();
     }
 
     JournalWriter journalWrites(ChainStore store, RowWriter writes) {

@@ -11,8 +11,8 @@ import java.util.function.Function;
  * changes that were also applied to this overlay.
  */
 public final class UtxoOverlay implements UtxoSource {
-    /** Cached outputs that survive {@link #clear}, about 5 MB: block validation looks up its payments' inputs again. */
-    private static final int MAX_CACHED = 16_384;
+    /** Cached outputs that survive {@link #clear}, about 12 MB: the inputs of two full blocks, for their validation. */
+    private static final int MAX_CACHED = 36_000;
 
     private final UtxoSource below;
     private final Function<OutPoint, Optional<Utxo>> findBelow;

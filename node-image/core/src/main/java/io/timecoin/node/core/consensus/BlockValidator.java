@@ -28,8 +28,8 @@ import java.util.TreeSet;
  * <p>A large block is validated in slices, between which the node handles other events, so that payments become final.
  */
 final class BlockValidator {
-    /** Inputs and outputs validated in one slice: about 15 ms, and 700 payments with change. */
-    static final int SLICE = 2_048;
+    /** Inputs and outputs validated in one slice: about 3 ms. A payment waits for four slices or more. */
+    static final int SLICE = 512;
 
     /**
      * A block that is waiting for certificates.
@@ -73,6 +73,10 @@ final class BlockValidator {
     /** Starts to validate the blocks that are no longer waiting, and returns the results that are complete. */
     List<ConsensusEvent> takeResults() {
         return waiting.isEmpty() || isPaused ? List.of() : validate(SLICE);
+    }
+
+    boolean isPaused() {
+        return isPaused;
     }
 
     /** Lets {@link #takeResults} validate the next slice. */

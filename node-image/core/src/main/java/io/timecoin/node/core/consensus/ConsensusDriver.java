@@ -56,7 +56,7 @@ public final class ConsensusDriver {
     private final Step<NodeEffect> step;
     private final Signer own;
     private final DoubleSignProtection protection;
-    private final BlockBudget budget;
+    private final BlockCommitter committer;
     private final MissedSlots missedSlots;
     private final long rebuiltFor;
 
@@ -90,8 +90,17 @@ public final class ConsensusDriver {
         this.peers = peers;
         this.activity = activity;
         this.step = step;
-        this.budget = budget;
+
         this.missedSlots = new MissedSlots(found.missedSlots(), chain.height() > 0, step);
+        this.committer =
+                new BlockCommitter(
+                        settings.genesis(),
+                        chain,
+                        finality.state(),
+                        budget,
+                        missedSlots,
+                        activity,
+                        step);
         this.own = settings.local().signer();
         this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
     }
@@ -222,7 +231,7 @@ public final class ConsensusDriver {
         }
         if (isDeciding(height)) {
             if (event instanceof ConsensusEvent.CertificateReceived(var certificate)) {
-                byCertificate = true;
+                byCertificate |= decision().isEmpty();
                 checks.markCommitted(certificate.message().block());
             }
             feed(event);
@@ -308,8 +317,12 @@ public final class ConsensusDriver {
             }
             case ConsensusEffect.RequestBlock(Hash block, List<PublicKey> from) ->
                     peers.requestBlock(chain.height() + 1, block, from);
-            case ConsensusEffect.Decided(Block block, CommitCertificate certificate) ->
-                    commit(new CertifiedBlock(block, certificate));
+            case ConsensusEffect.Decided(Block block, CommitCertificate certificate) -> {
+                CertifiedBlock certified = new CertifiedBlock(block, certificate);
+                if (!committer.prepare(certified)) {
+                    commit(certified);
+                }
+            }
             case ConsensusEffect.CertificateExtended(CommitCertificate certificate) ->
                     extendCertificate(certificate);
             case ConsensusEffect.FoundEvidence(var evidence) -> {
@@ -320,28 +333,28 @@ public final class ConsensusDriver {
         }
     }
 
+    /** Commits the decided block of this height, unless block sync or a recovery has overtaken it. */
+    public void commitPrepared(long height) {
+        decision().filter(block -> block.height() == height).ifPresent(this::commit);
+    }
+
+    /** Whether this node holds the block of the current height, and is still validating or encoding. */
+    public boolean isProcessing(long height, Hash hash) {
+        return block(height, hash).isPresent() && (checks.isPaused() || decision().isPresent());
+    }
+
+    private Optional<CertifiedBlock> decision() {
+        return deciding.flatMap(HeightConsensus::decision);
+    }
+
     private void commit(CertifiedBlock block) {
-        Optional<String> refusal = chain.commit(block, finality.state()::isChecked);
+        Optional<String> refusal = committer.commit(block, byCertificate);
         if (refusal.isPresent()) {
             commitFailed(block.block(), refusal.get());
             return;
         }
         decided = deciding;
         deciding = Optional.empty();
-        CommitCertificate certificate = block.certificate();
-        activity.signedHeight(certificate);
-        boolean missed =
-                !byCertificate && missedSlots.decided(step.now().isAfter(slot(block.height() + 1)));
-        Duration took = Duration.between(slot(block.height()), step.now());
-        budget.decided(BlockBudget.bytes(block.block()), certificate.round(), took);
-        step.add(
-                new NodeReport.BlockCommitted(
-                        block.height(),
-                        block.block().hash(),
-                        certificate.round(),
-                        certificate.signatures().size(),
-                        took,
-                        missed));
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.timecoin.node.core.event;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.peers.api.CloseReason;
@@ -11,12 +13,13 @@ import io.timecoin.node.wire.Message;
 import java.util.List;
 import java.util.Optional;
 
-/** An externally visible effect: network I/O, a response to a client, or a log or metric event. */
+/** An effect outside the event loop: network I/O, a response to a client, background work, or a log or metric event. */
 public sealed interface NodeAction extends NodeEffect
         permits NodeAction.NetworkAction,
                 NodeAction.Answer,
                 NodeAction.RecoveryAnswered,
                 NodeAction.Notify,
+                NodeAction.PrepareCommit,
                 NodeReport {
     /** An effect on peer connections. */
     sealed interface NetworkAction extends NodeAction
@@ -65,4 +68,7 @@ public sealed interface NodeAction extends NodeEffect
 
     /** Notifies subscribers about a transaction or an output. */
     record Notify(FinalityNotice notice) implements NodeAction {}
+
+    /** Encodes the {@link Write.Commit} of a decided block in the background; {@link NodeEvent.CommitPrepared} follows. */
+    record PrepareCommit(Block block, List<UtxoChange> changes) implements NodeAction {}
 }

@@ -59,6 +59,9 @@ public sealed interface NodeEvent {
         }
     }
 
+    /** The {@link NodeAction.PrepareCommit} of this height has ended. */
+    record CommitPrepared(long height) implements NodeEvent {}
+
     /** A timer that the node armed has fired. */
     record TimerFired(NodeTimer timer) implements NodeEvent {}
 }

@@ -367,7 +367,8 @@ public final class LocalChain implements BlockSource, RecoveryChain {
         return new Valid(head.after(block, changes), changes);
     }
 
-    private BlockVerdict check(Block block, Predicate<Hash> known) {
+    /** Completes the validation of a block on top of the head, or returns its verdict again. */
+    public BlockVerdict check(Block block, Predicate<Hash> known) {
         return validation(block, known).advance(Integer.MAX_VALUE).orElseThrow();
     }
 

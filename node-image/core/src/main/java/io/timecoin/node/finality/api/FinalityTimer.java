@@ -6,6 +6,8 @@ public enum FinalityTimer {
     APPROVE,
     /** Resends approvals of pending transactions and drops expired transactions. */
     RESEND,
+    /** Removes the next slice of a committed block from the mempool. */
+    CLEAN,
     /** Checks and locks the next slice of reported payments. */
     TAKEOVER
 }

@@ -135,10 +135,12 @@ public final class LockHandover {
     public void committed(Block block) {
         locked.onBlock();
         List<ReceivedReport> open = reports.all();
-        for (Transaction transaction : block.transactions()) {
-            open.forEach(report -> report.onHeld(transaction.txid()));
-            reported.find(transaction.txid()).ifPresent(reported::remove);
-            takeover.onOutputsCreated(transaction.txid());
+        if (!open.isEmpty() || !reported.isEmpty()) {
+            for (Transaction transaction : block.transactions()) {
+                open.forEach(report -> report.onHeld(transaction.txid()));
+                reported.find(transaction.txid()).ifPresent(reported::remove);
+                takeover.onOutputsCreated(transaction.txid());
+            }
         }
         if (takingOver.isEmpty()
                 && takeover.isIdle()

@@ -160,7 +160,7 @@ public final class Mempool {
     /** Returns an output of a certified transaction, which may be spent before it is in a block. */
     Optional<Utxo> certifiedOutput(OutPoint outpoint) {
         PendingTransaction parent = certified.get(outpoint.txid());
-        if (parent == null) {
+        if (parent == null || !parent.isUnconfirmed()) {
             return Optional.empty();
         }
         List<TxOutput> outputs = parent.transaction().outputs();

@@ -38,6 +38,7 @@ public final class PendingTransaction {
     private final BitSet voters = new BitSet();
 
     private boolean isCertificateStored;
+    private boolean isConfirmed;
     private PendingState state = Waiting.NEW;
     private LocalApproval signingState = LocalApproval.NONE;
     private Instant sentAt;
@@ -92,6 +93,15 @@ public final class PendingTransaction {
 
     public boolean isCertified() {
         return state instanceof Certified;
+    }
+
+    /** Records that a block contains it. It leaves the mempool soon, and queries and new blocks skip it until then. */
+    public void confirm() {
+        isConfirmed = true;
+    }
+
+    public boolean isUnconfirmed() {
+        return !isConfirmed;
     }
 
     /** Whether a quorum of any set has approved it. */

@@ -45,10 +45,11 @@ public final class SpendableOutputs {
 
     /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
     public Optional<UtxoState> state(OutPoint outpoint) {
-        Optional<UtxoState> spent =
-                pool.spender(outpoint)
-                        .map(spender -> spender.stateOfInputs(chain.members().size()));
-        return spent.or(() -> available(outpoint).map(_ -> stateOfUnspent(outpoint)));
+        Optional<PendingTransaction> spender = pool.spender(outpoint);
+        return spender.isPresent()
+                ? spender.filter(PendingTransaction::isUnconfirmed)
+                        .map(pending -> pending.stateOfInputs(chain.members().size()))
+                : available(outpoint).map(_ -> stateOfUnspent(outpoint));
     }
 
     /** Returns unspent, or locked if a dropped transaction holds the lock; only that one may be resubmitted. */

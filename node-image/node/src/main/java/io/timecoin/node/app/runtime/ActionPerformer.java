@@ -19,6 +19,7 @@ record ActionPerformer(
         NotificationPublisher notices,
         Submissions submissions,
         RecoveryRequests recoveryRequests,
+        CommitPreparer commits,
         GcScheduler gcScheduler)
         implements Consumer<List<NodeAction>> {
     @Override
@@ -33,6 +34,7 @@ record ActionPerformer(
             case NodeAction.Answer(long ticket, var outcome) -> submissions.answer(ticket, outcome);
             case NodeAction.RecoveryAnswered(long ticket, var answer) ->
                     recoveryRequests.answer(ticket, answer);
+            case NodeAction.PrepareCommit request -> commits.start(request);
             case NodeAction.Notify(var notice) -> {
                 metrics.count(notice);
                 notices.publish(notice);

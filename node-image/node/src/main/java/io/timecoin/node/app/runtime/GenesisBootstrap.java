@@ -100,7 +100,10 @@ public final class GenesisBootstrap {
             case NodeAction.NetworkAction _ -> {}
             case NodeReport report -> log.write(report);
             // There are no clients yet.
-            case NodeAction.Answer _, NodeAction.RecoveryAnswered _, NodeAction.Notify _ -> {}
+            case NodeAction.Answer _,
+                    NodeAction.RecoveryAnswered _,
+                    NodeAction.PrepareCommit _,
+                    NodeAction.Notify _ -> {}
         }
     }
 }

@@ -120,7 +120,7 @@ public final class Node implements AutoCloseable {
         runtime.watchCertificate(setup.rpcCredentials()::certificateExpiry);
         runtime.watchData(config.dataDir());
         LoopInstrumentation timed = new LoopInstrumentation(runtime, gateway.inbox(), clock);
-        // Signature verification never blocks, so one thread per CPU is enough.
+        // Signature checks and block encoding are CPU-bound, so one thread per CPU is enough.
         ExecutorService workers = Executors.newWorkStealingPool();
         open.onClose(workers::shutdownNow);
         SignatureVerifier signatures =
@@ -152,6 +152,7 @@ public final class Node implements AutoCloseable {
                                         height -> core.block(height).map(CertifiedBlock::block)),
                                 submissions,
                                 recoveryRequests,
+                                new CommitPreparer(store, workers, gateway.inbox()::add),
                                 new GcScheduler(
                                         System::gc,
                                         store::releaseMemory,

@@ -23,9 +23,17 @@ public final class JournalCodec {
 
     private JournalCodec() {}
 
-    public static Bytes encode(List<JournalEntry> entries) {
+    /** Joins {@linkplain #encode encoded} entries into a row. */
+    public static Bytes row(List<Bytes> entries) {
+        BincodeWriter out =
+                new BincodeWriter(Long.BYTES + entries.stream().mapToLong(Bytes::length).sum());
+        return out.list(entries, out::raw).toBytes();
+    }
+
+    public static Bytes encode(JournalEntry entry) {
         BincodeWriter out = new BincodeWriter();
-        return out.list(entries, entry -> write(out, entry)).toBytes();
+        write(out, entry);
+        return out.toBytes();
     }
 
     private static void write(BincodeWriter out, JournalEntry entry) {

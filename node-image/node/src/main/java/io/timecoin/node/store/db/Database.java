@@ -258,20 +258,25 @@ public final class Database implements AutoCloseable {
 
     /** Applies the writes atomically and syncs them to disk before returning. */
     public void write(Consumer<RowWriter> collect) {
-        writeAndReturn(writes -> {
-            collect.accept(writes);
-            return writes;
-        });
+        try (RowWriter batch = newBatch()) {
+            whileOpen(() -> {
+                collect.accept(batch);
+                write(batch);
+                return batch;
+            });
+        }
     }
 
-    /** Like {@link #write}, but returns a result. */
-    public <T> T writeAndReturn(Function<RowWriter, T> collect) {
-        return whileOpen(() -> {
-            try (WriteBatch batch = new WriteBatch()) {
-                T result = collect.apply(new RowWriter(directory, batch, this::handle, sparseKeys));
-                rocks.write(options.writing(), batch);
-                return result;
-            }
+    /** Starts a batch, which the caller fills within {@link #whileOpen}, and closes. */
+    public RowWriter newBatch() {
+        return new RowWriter(directory, this::handle, sparseKeys);
+    }
+
+    /** Applies a batch atomically and syncs it to disk before returning. */
+    public void write(RowWriter batch) {
+        whileOpen(() -> {
+            rocks.write(options.writing(), batch.batch());
+            return batch;
         });
     }
 

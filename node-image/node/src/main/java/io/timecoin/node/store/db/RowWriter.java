@@ -8,21 +8,20 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** Collects the writes of one {@link Database} batch, in order. */
-public final class RowWriter {
+/** Collects the writes of one {@link Database} batch, in order, in native memory. */
+public final class RowWriter implements AutoCloseable {
     private final Path directory;
-    private final WriteBatch batch;
+    private final WriteBatch batch = new WriteBatch();
     private final Function<Column, ColumnFamilyHandle> families;
     private final EvictedKeyFilter sparseKeys;
 
-    /** Wraps a batch; the database directory is used in error messages. */
+    /** Starts an empty batch; the database directory is used in error messages. */
     RowWriter(
             Path directory,
-            WriteBatch batch,
             Function<Column, ColumnFamilyHandle> families,
             EvictedKeyFilter sparseKeys) {
         this.directory = directory;
-        this.batch = batch;
+
         this.families = families;
         this.sparseKeys = sparseKeys;
     }
@@ -51,5 +50,15 @@ public final class RowWriter {
         } catch (RocksDBException e) {
             throw StoreException.ofDatabaseError(directory, e);
         }
+    }
+
+    WriteBatch batch() {
+        return batch;
+    }
+
+    /** Frees the batch, written or not. */
+    @Override
+    public void close() {
+        batch.close();
     }
 }

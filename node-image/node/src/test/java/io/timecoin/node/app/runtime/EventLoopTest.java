@@ -141,6 +141,7 @@ class EventLoopTest {
                             NodeEvent.RolloutKnown _,
                             NodeEvent.RecoveryRequested _,
                             NodeEvent.RecoveriesAccepted _,
+                            NodeEvent.CommitPrepared _,
                             NodeEvent.Endorsed _,
                             NodeEvent.ShutdownRequested _ ->
                             List.of();
@@ -250,6 +251,7 @@ class EventLoopTest {
                             NodeEvent.RolloutKnown _,
                             NodeEvent.RecoveryRequested _,
                             NodeEvent.RecoveriesAccepted _,
+                            NodeEvent.CommitPrepared _,
                             NodeEvent.Endorsed _,
                             NodeEvent.ShutdownRequested _ ->
                             List.of();

@@ -1,0 +1,72 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockVerdict;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.state.BlockBudget;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Commits the blocks that consensus decides, and reports how late they are. */
+record BlockCommitter(
+        Genesis genesis,
+        LocalChain chain,
+        Finality finality,
+        BlockBudget budget,
+        MissedSlots missedSlots,
+        VoterActivity activity,
+        Step<NodeEffect> step) {
+    /** A block with this many UTXO changes takes over 10 ms to encode, for which payments should not wait. */
+    static final int MIN_PREPARED_CHANGES = 2_048;
+
+    /** Records a decision. Returns whether the block is large, and its commit waits for {@link NodeAction.PrepareCommit}. */
+    boolean prepare(CertifiedBlock decided) {
+        Block block = decided.block();
+        budget.decided(
+                BlockBudget.bytes(block), decided.certificate().round(), sinceSlot(block.height()));
+        if (chain.check(block, finality::isChecked) instanceof BlockVerdict.Valid(_, var changes)
+                && changes.size() >= MIN_PREPARED_CHANGES) {
+            step.add(new NodeAction.PrepareCommit(block, changes));
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * Commits a decided block, or returns why it cannot.
+     *
+     * @param byCertificate whether a peer's certificate decided it, so that only this node may be late
+     */
+    Optional<String> commit(CertifiedBlock block, boolean byCertificate) {
+        Optional<String> refusal = chain.commit(block, finality::isChecked);
+        if (refusal.isEmpty()) {
+            CommitCertificate certificate = block.certificate();
+            activity.signedHeight(certificate);
+            boolean missed =
+                    !byCertificate
+                            && missedSlots.decided(sinceSlot(block.height() + 1).isPositive());
+            step.add(
+                    new NodeReport.BlockCommitted(
+                            block.height(),
+                            block.block().hash(),
+                            certificate.round(),
+                            certificate.signatures().size(),
+                            sinceSlot(block.height()),
+                            missed));
+        }
+        return refusal;
+    }
+
+    private Duration sinceSlot(long height) {
+        return Duration.between(genesis.slotTime(height), step.now());
+    }
+}

@@ -1,0 +1,121 @@
+package io.timecoin.node.finality;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.approval.EarlyApprovals;
+import io.timecoin.node.finality.mempool.Locks;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Removes a committed block's transactions and their rivals from the mempool.
+ *
+ * <p>If the whole block is certified in the mempool, it is removed in slices. That is safe: such transactions have no
+ * rivals there, keep new ones out, and their outputs were spendable already.
+ */
+final class MempoolCleaner {
+    /** Inputs and outputs in one slice: about 2 ms. */
+    static final int SLICE = 1_024;
+
+    /** @param left its transactions that are still in the mempool, parents first */
+    private record Removal(Block block, Deque<PendingTransaction> left) {}
+
+    private final Mempool pool;
+    private final Set<Hash> confirmed;
+    private final EarlyApprovals early;
+    private final Locks locks;
+    private final Certifier certifier;
+    private final FinalityNotifier notifier;
+    private final Step<FinalityEffect> step;
+    private Optional<Removal> removal = Optional.empty();
+
+    MempoolCleaner(
+            Mempool pool,
+            Set<Hash> confirmed,
+            EarlyApprovals early,
+            Locks locks,
+            Certifier certifier,
+            FinalityNotifier notifier,
+            Step<FinalityEffect> step) {
+        this.pool = pool;
+        this.confirmed = confirmed;
+        this.early = early;
+        this.locks = locks;
+        this.certifier = certifier;
+        this.notifier = notifier;
+        this.step = step;
+    }
+
+    /** Starts the removal, and returns the transactions whose children may have been waiting for this block. */
+    List<Transaction> committed(Block block) {
+        finish();
+        List<Transaction> payments = block.transactions().stream().skip(1).toList();
+        Deque<PendingTransaction> certified = new ArrayDeque<>(payments.size());
+        for (Transaction payment : payments) {
+            pool.find(payment.txid())
+                    .filter(PendingTransaction::isCertified)
+                    .ifPresent(certified::add);
+        }
+        if (certified.size() < payments.size()) {
+            payments.forEach(payment -> removeWithRivals(payment, block));
+            return payments;
+        }
+        certified.forEach(PendingTransaction::confirm);
+        removal = Optional.of(new Removal(block, certified));
+        nextSlice();
+        return List.of();
+    }
+
+    /** Handles {@link FinalityTimer#CLEAN}. */
+    void nextSlice() {
+        removal.ifPresent(open -> remove(open, SLICE));
+        if (removal.isPresent()) {
+            step.add(new FinalityEffect.Arm(FinalityTimer.CLEAN, Duration.ZERO));
+        }
+    }
+
+    /** Removes all that is left at once. */
+    void finish() {
+        removal.ifPresent(open -> remove(open, Long.MAX_VALUE));
+    }
+
+    private void remove(Removal open, long limit) {
+        long removed = 0;
+        while (removed < limit && !open.left().isEmpty()) {
+            PendingTransaction pending = open.left().remove();
+            Transaction payment = pending.transaction();
+            certifier.remove(pending);
+            confirm(payment, open.block());
+            removed += (long) payment.inputs().size() + payment.outputs().size();
+        }
+        if (open.left().isEmpty()) {
+            removal = Optional.empty();
+        }
+    }
+
+    private void removeWithRivals(Transaction payment, Block block) {
+        Hash txid = payment.txid();
+        early.take(txid);
+        pool.find(txid).ifPresent(certifier::remove);
+        for (PendingTransaction rival : pool.conflicts(txid, payment.spends())) {
+            certifier.drop(rival, "an input was spent by " + txid);
+        }
+        confirm(payment, block);
+    }
+
+    private void confirm(Transaction payment, Block block) {
+        confirmed.add(payment.txid());
+        payment.spends().forEach(locks::spent);
+        notifier.confirmed(payment, block);
+    }
+}

@@ -1,0 +1,125 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityNotice;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.finality.api.SubmissionOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A large block leaves the mempool in slices, which neither queries nor new payments can observe. */
+class MempoolCleanerTest {
+    private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
+    private static final FinalityEffect NEXT_SLICE =
+            new FinalityEffect.Arm(FinalityTimer.CLEAN, Duration.ZERO);
+
+    /** Each payment has an input and an output. */
+    private static final int PER_SLICE = MempoolCleaner.SLICE / 2;
+
+    private final OneApprover node = new OneApprover();
+    private final Finality finality = node.finality;
+    private final List<Transaction> block = new ArrayList<>(node.payments(2 * PER_SLICE));
+    private final Transaction last = node.payment();
+
+    @BeforeEach
+    void certifyTheBlock() {
+        step(new FinalityEvent.Started());
+        block.add(last);
+        block.forEach(this::certify);
+    }
+
+    @Test
+    void eachPaymentIsConfirmedOnceAndInOrder() {
+        List<FinalityEffect> first = commit();
+        List<FinalityEffect> second = step(new FinalityEvent.TimerFired(FinalityTimer.CLEAN));
+        List<FinalityEffect> third = step(new FinalityEvent.TimerFired(FinalityTimer.CLEAN));
+
+        assertThat(confirmed(first)).isEqualTo(block.subList(0, PER_SLICE));
+        assertThat(confirmed(second)).isEqualTo(block.subList(PER_SLICE, 2 * PER_SLICE));
+        assertThat(confirmed(third)).containsExactly(last);
+        assertThat(List.of(first, second)).allMatch(effects -> effects.contains(NEXT_SLICE));
+        assertThat(third).doesNotContain(NEXT_SLICE);
+        assertThat(finality.size().transactions()).isZero();
+    }
+
+    @Test
+    void queriesAndTheNextBlockSkipWhatIsLeft() {
+        commit();
+        Transaction child = node.paymentAfter(last);
+        certify(child);
+
+        assertThat(finality.contents().pending())
+                .extracting(PendingView::transaction)
+                .containsExactly(child);
+        assertThat(finality.contents().pending(last.txid())).isEmpty();
+        assertThat(finality.state(last.spends().getFirst())).isEmpty();
+        assertThat(
+                        finality.contents()
+                                .selectForBlock(NOW.plusSeconds(2), Long.MAX_VALUE, true)
+                                .transactions())
+                .containsExactly(child);
+    }
+
+    @Test
+    void aRivalOfWhatIsLeftIsRefused() {
+        commit();
+
+        assertThat(step(new FinalityEvent.Submitted(1, node.secondPayment())))
+                .singleElement()
+                .matches(effect ->
+                        effect instanceof FinalityEffect.Answer(_, SubmissionOutcome.Refused _));
+    }
+
+    @Test
+    void aBlockWithAnUnknownPaymentIsRemovedAtOnce() {
+        block.add(node.paymentAfter(last));
+
+        assertThat(confirmed(commit())).isEqualTo(block);
+    }
+
+    @Test
+    void aBlockThatChangesTheVoterSetIsRemovedAtOnce() {
+        node.beginSet(5);
+
+        assertThat(confirmed(commit())).isEqualTo(block);
+    }
+
+    @Test
+    void theNextBlockRemovesWhatIsLeft() {
+        commit();
+
+        assertThat(confirmed(step(node.commit(NOW.plusSeconds(1))))).hasSize(PER_SLICE + 1);
+    }
+
+    private void certify(Transaction payment) {
+        step(new FinalityEvent.Submitted(0, payment));
+        node.approvals(payment, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
+    }
+
+    private List<FinalityEffect> commit() {
+        return step(node.commit(NOW, block.toArray(Transaction[]::new)));
+    }
+
+    private List<FinalityEffect> step(FinalityEvent event) {
+        return node.store(finality.step(event, NOW));
+    }
+
+    private static List<Transaction> confirmed(List<FinalityEffect> effects) {
+        return effects.stream()
+                .flatMap(effect ->
+                        effect instanceof FinalityEffect.Notify(FinalityNotice.Confirmed notice)
+                                ? Stream.of(notice.transaction())
+                                : Stream.empty())
+                .toList();
+    }
+}
