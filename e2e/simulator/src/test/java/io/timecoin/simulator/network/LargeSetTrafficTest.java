@@ -110,6 +110,39 @@ class LargeSetTrafficTest {
         assertThat(sent(PassOn.class).count()).as("relay subscriptions").isBetween(1L, 5L * LINKS);
     }
 
+    @Test
+    void relayedMessagesDoNotCircleAmongSlowVoters() {
+        List<VirtualNode> reachable = network.nodes().subList(0, 10);
+        VirtualNode author = reachable.getFirst();
+        network.conditions()
+                .drop((from, to, message) -> {
+                    sent.add(new Sent(from, network.now(), message));
+                    return (from == author && !reachable.contains(to))
+                            || (to == author && !reachable.contains(from));
+                });
+        network.conditions().latency(Duration.ofMillis(900), Duration.ofSeconds(1));
+        author.crash();
+        network.start(author);
+        network.run(MINUTE.multipliedBy(2));
+        assertThat(probesOf(author))
+                .as("relayed probes")
+                .anyMatch(one -> !reachable.contains(one.from()));
+
+        author.crash();
+        network.run(Duration.ofSeconds(20));
+        sent.clear();
+        network.run(Duration.ofSeconds(20));
+
+        assertThat(probesOf(author).count()).isZero();
+    }
+
+    private Stream<Sent> probesOf(VirtualNode author) {
+        return sent.stream()
+                .filter(one ->
+                        one.message() instanceof FinalityMessage.TransactionApprovals approvals
+                                && approvals.voter().equals(author.signer().publicKey()));
+    }
+
     private Stream<Sent> sent(Class<? extends Message> kind) {
         return sent.stream().filter(one -> kind.isInstance(one.message()));
     }

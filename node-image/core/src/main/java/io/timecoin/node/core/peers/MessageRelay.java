@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -53,10 +54,10 @@ public final class MessageRelay {
      */
     private static final int POLLS_WHILE_DIALLING = 300;
 
-    /** Duplicates are dropped for this long: less than the resend interval, and more than a relay loop takes. */
+    /** An author's own duplicates are dropped for this long, which is less than its resend interval. */
     private static final Duration DEDUP_WINDOW = Duration.ofMillis(400);
 
-    /** Signatures kept to detect duplicates: more than a large network sends within {@link #DEDUP_WINDOW}. */
+    /** Signatures kept to detect duplicates: those of several rounds and heartbeats of the largest set. */
     private static final int DEDUP_CAPACITY = 4_096;
 
     private final PublicKey own;
@@ -111,12 +112,20 @@ public final class MessageRelay {
                                 !(message instanceof MasternodeMessage.HeartbeatAttestation
                                         && isStandby(connection)))
                         .toList();
-        // A notice caught in a relay loop would make its author appear alive.
-        Duration repetition =
-                message instanceof MemberNotice ? PresenceTracker.DEDUP_WINDOW : DEDUP_WINDOW;
-        if (!to.isEmpty() && isDue(signature, repetition)) {
+        if (!to.isEmpty() && isDue(signature, dedupWindow(from, author, message))) {
             step.add(new NodeAction.Send(to, message));
         }
+    }
+
+    /**
+     * Voters that lack the same author subscribe at each other. A relayed copy would circle among them for as long as
+     * they are slower than the window, and keep them slow, so its window is long.
+     */
+    private Duration dedupWindow(ConnectionId from, PublicKey author, Message message) {
+        if (!peers.key(from).equals(Optional.of(author))) {
+            return PresenceTracker.noticeInterval(chain.members()).multipliedBy(4).dividedBy(5);
+        }
+        return message instanceof MemberNotice ? PresenceTracker.DEDUP_WINDOW : DEDUP_WINDOW;
     }
 
     private boolean isStandby(ConnectionId connection) {
@@ -141,7 +150,19 @@ public final class MessageRelay {
         if (!isFirst && (!peers.isDialling(step.now()) || skippedPolls >= POLLS_WHILE_DIALLING)) {
             skippedPolls = 0;
             updateSubscriptions();
+        } else {
+            cancelConnected();
         }
+    }
+
+    /** Cancels the subscriptions to voters that have connected. */
+    private void cancelConnected() {
+        asked.forEach((relay, authors) -> {
+            if (authors.removeIf(author -> peers.connection(author).isPresent())) {
+                step.add(new NodeAction.Send(relay, new PassOn(new ArrayList<>(authors))));
+            }
+        });
+        asked.values().removeIf(Set::isEmpty);
     }
 
     private void updateSubscriptions() {
