@@ -12,6 +12,10 @@ import java.util.Set;
  * voters. Peers are matched by node ID, because other owners may use the same names.
  */
 public final class MasternodeConnections {
+    /** The time that a node on a busy machine may need, for each voter, until it is connected to all. */
+    private static final Duration CONNECT_TIME_PER_VOTER = Duration.ofSeconds(3);
+
+    private final Optional<Duration> longestUptime;
     private final Map<String, Map<String, Link>> links = new LinkedHashMap<>();
     private final Map<String, Long> outside = new LinkedHashMap<>();
 
@@ -26,6 +30,7 @@ public final class MasternodeConnections {
     /** Indexes the peers; {@code nameById} has the own masternodes, and {@code outsiders} the external node IDs. */
     MasternodeConnections(
             Map<String, String> nameById, Set<String> outsiders, Map<String, NodeStatus> answers) {
+        longestUptime = answers.values().stream().map(NodeStatus::uptime).max(Duration::compareTo);
         answers.forEach((name, status) -> {
             links.put(name, linksOf(status, nameById));
             outside.put(
@@ -72,6 +77,18 @@ public final class MasternodeConnections {
     /** Returns the number of external voters that this masternode reports as peers. */
     public int countExternal(String masternode) {
         return Math.toIntExact(outside.getOrDefault(masternode, 0L));
+    }
+
+    /**
+     * Whether the responding nodes show that a silent masternode is down. On an overloaded machine only nodes that have
+     * just started may respond in time, and their lack of a connection says nothing about a slow one.
+     */
+    boolean showDown(Masternode silent, Quorum quorum) {
+        boolean isSlow = silent.health() instanceof Health.Unreachable failure && failure.isSlow();
+        Duration needed =
+                isSlow ? CONNECT_TIME_PER_VOTER.multipliedBy(quorum.members()) : Duration.ZERO;
+        return longestUptime.filter(uptime -> uptime.compareTo(needed) >= 0).isPresent()
+                && !isSeen(silent.name());
     }
 
     /** Whether any masternode reports this one as a peer. */

@@ -386,8 +386,6 @@ public final class Network {
 
     /** Only another node's status can distinguish a dead masternode from one that the operator cannot reach. */
     private NodeLiveness classifyUnresponsive(Masternode masternode) {
-        return answers.isEmpty() || connections.isSeen(masternode.name())
-                ? NodeLiveness.UNKNOWN
-                : NodeLiveness.DOWN;
+        return connections.showDown(masternode, quorum) ? NodeLiveness.DOWN : NodeLiveness.UNKNOWN;
     }
 }
