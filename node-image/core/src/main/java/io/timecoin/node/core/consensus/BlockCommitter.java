@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.VoterActivity;
@@ -16,7 +17,11 @@ import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Commits the blocks that consensus decides, and reports how late they are. */
+/**
+ * Commits the blocks that consensus decides, and reports how late they are.
+ *
+ * @param rebuiltFor the height of the last block that caused a rebuild of the UTXO set, or 0
+ */
 record BlockCommitter(
         Genesis genesis,
         LocalChain chain,
@@ -24,6 +29,7 @@ record BlockCommitter(
         BlockBudget budget,
         MissedSlots missedSlots,
         VoterActivity activity,
+        long rebuiltFor,
         Step<NodeEffect> step) {
     /** A block with this many UTXO changes takes over 10 ms to encode, for which payments should not wait. */
     static final int MIN_PREPARED_CHANGES = 2_048;
@@ -64,6 +70,22 @@ record BlockCommitter(
                             missed));
         }
         return refusal;
+    }
+
+    /**
+     * Handles a certified block that cannot be committed, and returns why the node stops signing. If the block itself is
+     * sound, this node's UTXO set is corrupt and is rebuilt from the blocks. If the same block fails again, the node halts.
+     */
+    String failed(Block block, String refusal) {
+        if (block.height() == rebuiltFor || !chain.isSoundSuccessor(block)) {
+            String reason = "a decided block cannot be committed: " + refusal;
+            step.add(new NodeReport.Halted(reason));
+            return reason;
+        }
+        step.add(new NodeReport.UtxoMismatch(block.height(), refusal));
+        step.add(new Write.Rebuild(block.height()));
+        step.add(new NodeEffect.Restart());
+        return "its UTXO set is corrupt and is being rebuilt from the blocks: " + refusal;
     }
 
     private Duration sinceSlot(long height) {

@@ -58,7 +58,6 @@ public final class ConsensusDriver {
     private final DoubleSignProtection protection;
     private final BlockCommitter committer;
     private final MissedSlots missedSlots;
-    private final long rebuiltFor;
 
     private Optional<HeightConsensus> deciding = Optional.empty();
     private Optional<HeightConsensus> decided = Optional.empty();
@@ -86,7 +85,7 @@ public final class ConsensusDriver {
         this.finality = finality;
         this.rules = rules;
         this.checks = new BlockValidator(chain, finality, rules, step);
-        this.rebuiltFor = found.rebuiltFor();
+
         this.peers = peers;
         this.activity = activity;
         this.step = step;
@@ -100,6 +99,7 @@ public final class ConsensusDriver {
                         budget,
                         missedSlots,
                         activity,
+                        found.rebuiltFor(),
                         step);
         this.own = settings.local().signer();
         this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
@@ -357,24 +357,11 @@ public final class ConsensusDriver {
         deciding = Optional.empty();
     }
 
-    /**
-     * Handles a certified block that cannot be committed. If the block itself is sound, this node's UTXO set is corrupt
-     * and is rebuilt from the blocks. If the same block fails again after that, the node halts.
-     */
+    /** Stops signing because a certified block cannot be committed; see {@link BlockCommitter#failed}. */
     public void commitFailed(Block block, String reason) {
-        if (halted.isPresent()) {
-            return;
+        if (halted.isEmpty()) {
+            halted = Optional.of(committer.failed(block, reason));
         }
-        if (block.height() == rebuiltFor || !chain.isSoundSuccessor(block)) {
-            halt("a decided block cannot be committed: " + reason);
-            return;
-        }
-        halted =
-                Optional.of(
-                        "its UTXO set is corrupt and is being rebuilt from the blocks: " + reason);
-        step.add(new NodeReport.UtxoMismatch(block.height(), reason));
-        step.add(new Write.Rebuild(block.height()));
-        step.add(new NodeEffect.Restart());
     }
 
     /** Halts the node if this release does not support the rule set with this number. */

@@ -5,9 +5,6 @@ import io.timecoin.node.store.db.DatabaseOptions.Use;
 import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,7 +69,7 @@ public final class Database implements AutoCloseable {
 
     /** Opens an existing database. Never replaces a damaged one with a new one. */
     public static Database open(Path directory) {
-        requireLog(directory);
+        DatabaseFiles.requireLog(directory);
         try {
             return open(directory, Use.WRITE, RocksDB::open);
         } catch (StoreException refused) {
@@ -100,22 +97,6 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Requires a write-ahead log, which may hold the only copy of the latest writes. RocksDB always keeps one but
-     * treats a missing one as empty; it only detects missing older logs.
-     */
-    private static void requireLog(Path directory) {
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.log")) {
-            if (!logs.iterator().hasNext()) {
-                throw StoreException.corrupt(directory, "its log is missing");
-            }
-        } catch (NoSuchFileException e) {
-            throw StoreException.corrupt(directory, "it is missing", e);
-        } catch (IOException e) {
-            throw StoreException.ofFileError(directory, e);
-        }
-    }
-
-    /**
      * Opens a read-only, point-in-time view while another process may be writing. Changes nothing on disk.
      *
      * <p>RocksDB reads the manifest first and the log second, and would miss rows flushed in between. The view is
@@ -129,26 +110,14 @@ public final class Database implements AutoCloseable {
     }
 
     static Optional<Database> openForReading(Path directory, Opener opening) {
-        requireLog(directory);
-        Optional<String> files = manifestVersion(directory);
+        DatabaseFiles.requireLog(directory);
+        Optional<String> files = DatabaseFiles.manifestVersion(directory);
         Database database = open(directory, Use.READ, opening);
-        if (files.isPresent() && files.equals(manifestVersion(directory))) {
+        if (files.isPresent() && files.equals(DatabaseFiles.manifestVersion(directory))) {
             return Optional.of(database);
         }
         database.close();
         return Optional.empty();
-    }
-
-    /** Returns the manifest's name and length, which grows with every change; empty while it is being replaced. */
-    private static Optional<String> manifestVersion(Path directory) {
-        try {
-            String list = Files.readString(directory.resolve("CURRENT")).strip();
-            return Optional.of(list + " " + Files.size(directory.resolve(list)));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw StoreException.ofFileError(directory, e);
-        }
     }
 
     /** One of RocksDB's open methods. */
