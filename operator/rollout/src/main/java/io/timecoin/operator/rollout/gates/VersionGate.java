@@ -91,9 +91,11 @@ final class VersionGate implements Gate {
                                     MessageText.count(instance.restarts(), "restart"),
                                     cause(masternode)));
         }
-        if (masternode.health() instanceof Health.Unreachable(String cause, boolean isSlow)
-                && isSlow) {
-            return slow(context, masternode, "%s is slow: %s%s".formatted(name, cause, NEEDS_CPU));
+        if (masternode.health().isSlow()) {
+            return slow(
+                    context,
+                    masternode,
+                    "%s is slow: %s%s".formatted(name, cause(masternode), NEEDS_CPU));
         }
         // A container that neither the operator nor a peer has reached since its start may not be a
         // masternode. By the final gate, each has passed its wave as one.
@@ -102,6 +104,13 @@ final class VersionGate implements Gate {
                 !context.isFinalGate()
                         && silent.compareTo(FIRST_RESPONSE_TIMEOUT) >= 0
                         && !context.network().connections().isSeen(name);
+        if (foreign && !context.network().masternodes(other -> other.health().isSlow()).isEmpty()) {
+            return slow(
+                    context,
+                    masternode,
+                    "%s has not answered since its start, and other nodes are slow%s"
+                            .formatted(name, NEEDS_CPU));
+        }
         String doubt =
                 foreign
                         ? "; it has run %s for %s%s"

@@ -37,6 +37,11 @@ public sealed interface Health {
     /** There was no process to poll. */
     record NotRunning() implements Health {}
 
+    /** Whether the node accepted the request but did not respond in time. */
+    default boolean isSlow() {
+        return false;
+    }
+
     /** Parses a response body; returns {@link NotAMasternode} if it is not a node status. */
     static Health fromResponse(String json, Instant takenAt, String instance) {
         try {

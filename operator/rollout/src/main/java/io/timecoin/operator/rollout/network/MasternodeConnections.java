@@ -84,9 +84,10 @@ public final class MasternodeConnections {
      * just started may respond in time, and their lack of a connection says nothing about a slow one.
      */
     boolean showDown(Masternode silent, Quorum quorum) {
-        boolean isSlow = silent.health() instanceof Health.Unreachable failure && failure.isSlow();
         Duration needed =
-                isSlow ? CONNECT_TIME_PER_VOTER.multipliedBy(quorum.members()) : Duration.ZERO;
+                silent.health().isSlow()
+                        ? CONNECT_TIME_PER_VOTER.multipliedBy(quorum.members())
+                        : Duration.ZERO;
         return longestUptime.filter(uptime -> uptime.compareTo(needed) >= 0).isPresent()
                 && !isSeen(silent.name());
     }

@@ -196,6 +196,20 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     }
 
     @Test
+    void aLongStartBesideSlowNodesIsNotAWrongImage() {
+        change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
+        change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
+        change(
+                "free-0",
+                one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
+
+        assertFails(
+                "version: gold-0 has not answered since its start, and other nodes are slow; give it more CPU, or run fewer nodes on its machine");
+        assertThat(judge().isNotAMasternode()).isFalse();
+    }
+
+    @Test
     void aMasternodeThatPassedItsWaveAndFallsSilentIsStillAMasternode() {
         atTheEnd = true;
         change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
