@@ -172,6 +172,14 @@ class ScenarioTest {
         run(Scenario.GENERATED, seed);
     }
 
+    /** The liar never answered a request that its false height had caused, and sync waited 80 s for it. */
+    @ParameterizedTest
+    @ValueSource(longs = 13_157)
+    @Tag("slow")
+    void aRequestOnAFalseHeightDoesNotStallSync(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {

@@ -112,16 +112,16 @@ final class BlockFetcher {
             request(peer.get(), range, effects);
             next = nextMissing(range.end() + 1);
         }
-        bypassStallingPeer(head, effects);
+        bypassStallingPeer(head + 1, effects);
     }
 
     /** Downloads on an unverified claim, and queries the height again, which may be provable by now. */
     void followClaim(long head, List<SyncEffect> effects) {
         long next = head + 1;
-        if (!peers.ids(peer -> peer.isInFlight(next)).isEmpty()) {
-            return;
-        }
-        Optional<ConnectionId> claimant = peers.idle(peer -> peer.chain().claims(next));
+        List<ConnectionId> asked = peers.ids(peer -> peer.isInFlight(next));
+        Optional<ConnectionId> claimant =
+                peers.idle(peer -> peer.chain().claims(next))
+                        .filter(peer -> hasFewerFaults(peer, asked));
         if (claimant.isPresent()) {
             request(
                     claimant.get(),
@@ -154,19 +154,32 @@ final class BlockFetcher {
         return buffer.hasRoomFor(peers.openRequests() + 1);
     }
 
-    /** Demotes a peer that stalls the download, and requests its range from another peer as well. */
-    private void bypassStallingPeer(long head, List<SyncEffect> effects) {
-        List<ConnectionId> asked = peers.ids(peer -> peer.isInFlight(head + 1));
-        if (asked.size() != 1) {
+    /** Requests the next blocks from another peer as well, if their peer stalls the download or has more faults. */
+    private void bypassStallingPeer(long next, List<SyncEffect> effects) {
+        List<ConnectionId> asked = peers.ids(peer -> peer.isAssigned(next));
+        if (asked.isEmpty() || buffer.contains(next)) {
             return;
         }
-        SyncPeer slow = peers.find(asked.getFirst()).orElseThrow();
-        BlockRange range = slow.request().orElseThrow();
-        Optional<ConnectionId> faster = idlePeerWith(range);
-        if (answers - slow.askedAfter() >= SyncSettings.STALLING_THRESHOLD && faster.isPresent()) {
-            peers.update(asked.getFirst(), SyncPeer::demoted);
-            request(faster.get(), range, effects);
+        SyncPeer.Request open =
+                peers.find(asked.getFirst()).flatMap(SyncPeer::request).orElseThrow();
+        BlockRange rest = new BlockRange(next, open.range().end());
+        Optional<ConnectionId> other = idlePeerWith(rest);
+        if (other.isEmpty()) {
+            return;
         }
+        boolean stalls =
+                asked.size() == 1 && answers - open.askedAfter() >= SyncSettings.STALLING_THRESHOLD;
+        if (stalls) {
+            peers.update(asked.getFirst(), SyncPeer::demoted);
+        }
+        if (stalls || hasFewerFaults(other.get(), asked)) {
+            request(other.get(), rest, effects);
+        }
+    }
+
+    /** Faults lengthen a peer's timeout. The node does not wait that long while a better peer is idle. */
+    private boolean hasFewerFaults(ConnectionId peer, List<ConnectionId> others) {
+        return others.stream().allMatch(other -> peers.faultsOf(peer) < peers.faultsOf(other));
     }
 
     private void request(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {

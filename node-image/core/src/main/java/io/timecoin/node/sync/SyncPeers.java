@@ -81,15 +81,9 @@ final class SyncPeers {
                 .map(Map.Entry::getKey);
     }
 
-    /** Whether the height is in flight. Requests on mere claims do not count, or any peer could delay blocks. */
+    /** Whether the block is assigned to some peer. */
     boolean isRequested(long height) {
-        return peers.values().stream()
-                .flatMap(peer ->
-                        peer
-                                .request()
-                                .filter(range -> range.start() <= peer.chain().proven())
-                                .stream())
-                .anyMatch(range -> range.contains(height));
+        return peers.values().stream().anyMatch(peer -> peer.isAssigned(height));
     }
 
     long openRequests() {
@@ -104,7 +98,7 @@ final class SyncPeers {
     }
 
     Optional<BlockRange> requestOf(ConnectionId id) {
-        return find(id).flatMap(SyncPeer::request);
+        return find(id).flatMap(SyncPeer::request).map(SyncPeer.Request::range);
     }
 
     int faultsOf(ConnectionId id) {

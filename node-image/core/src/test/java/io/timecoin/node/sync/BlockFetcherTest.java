@@ -51,6 +51,52 @@ class BlockFetcherTest extends SyncFixture {
     }
 
     @Test
+    void aClaimantThatLaterProvesOneBlockDelaysNoOther() {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.peerReady(SECOND, NODE_TWO, true);
+        sync.claimed(FIRST, 1_000);
+        sync.committed(1);
+        sync.proved(FIRST, 1);
+
+        assertThat(sync.proved(SECOND, 2)).contains(new RequestBlocks(SECOND, 2, 2));
+    }
+
+    @Test
+    void theLongTimeoutOfAFaultyPeerDelaysNoBlockThatABetterPeerProves() {
+        connectBothAndLetTheFirstTimeOut();
+        assertThat(sync.proved(FIRST, 1)).contains(new RequestBlocks(FIRST, 1, 1));
+
+        assertThat(sync.proved(SECOND, 1)).contains(new RequestBlocks(SECOND, 1, 1));
+    }
+
+    @Test
+    void theLongTimeoutOfAFaultyPeerDelaysNoBlockThatABetterPeerClaims() {
+        connectBothAndLetTheFirstTimeOut();
+        assertThat(sync.claimed(FIRST, 500)).contains(new RequestBlocks(FIRST, 1, 101));
+
+        assertThat(sync.claimed(SECOND, 500)).contains(new RequestBlocks(SECOND, 1, 101));
+    }
+
+    private void connectBothAndLetTheFirstTimeOut() {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.peerReady(SECOND, NODE_TWO, true);
+        sync.proved(FIRST, 1);
+        sync.timerFired(new RequestExpired(FIRST, 1));
+    }
+
+    @Test
+    void bypassingAStallingPeerRequestsNoBlockThatHasArrived() {
+        connectBothAt(404);
+        receive(SECOND, blocks(102, 202));
+        receive(SECOND, blocks(203, 303));
+        receive(SECOND, blocks(304, 404));
+
+        assertThat(receive(SECOND, blocks(1, 4)))
+                .filteredOn(RequestBlocks.class::isInstance)
+                .containsExactly(new RequestBlocks(SECOND, 5, 101));
+    }
+
+    @Test
     void sharesMissingRangesAmongPeersAndAppendsInOrder() {
         sync.peerReady(FIRST, NODE_ONE, true);
         sync.peerReady(SECOND, NODE_TWO, true);
