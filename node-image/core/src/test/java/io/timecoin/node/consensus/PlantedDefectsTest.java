@@ -20,15 +20,17 @@ class PlantedDefectsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "NO_LOCK_RULE, 4, 1, two blocks are decided",
-        "STATE_LOST_AT_RESTART, 4, 1, a member signs twice",
-        "PROOF_OF_LOCK_NOT_VERIFIED, 4, 1, two blocks are decided",
-        "QUORUM_OF_HALF, 5, 1, two blocks are decided"
+        "NO_LOCK_RULE, 4, 1, 86, two blocks are decided",
+        "STATE_LOST_AT_RESTART, 4, 1, 2, a member signs twice",
+        "PROOF_OF_LOCK_NOT_VERIFIED, 4, 1, 280, two blocks are decided",
+        "QUORUM_OF_HALF, 5, 1, 141, two blocks are decided"
     })
-    void breachesOfSafetyAreFound(Defect defect, int size, int faulty, String breach) {
+    void breachesOfSafetyAreFound(
+            Defect defect, int size, int faulty, int seedHint, String breach) {
         Violation found =
                 Seeds.firstViolation(
                         SEEDS,
+                        seedHint,
                         seed ->
                                 new AsynchronousSimulation(seed, size, faulty, 1, defect, false)
                                         .run(TURNS));
@@ -38,14 +40,15 @@ class PlantedDefectsTest {
 
     /** Where n − q = f + 1, one crash can leave no member that resends the votes that a lagging member lacks. */
     @ParameterizedTest
-    @CsvSource({"3, 1", "6, 2"})
-    void networksThatStickForEverAreFound(int size, int dead) {
+    @CsvSource({"3, 1, 2154", "6, 2, 553"})
+    void networksThatStickForEverAreFound(int size, int dead, int seedHint) {
         Conditions conditions =
                 new Conditions(size, 0, dead, 1, Duration.ofSeconds(15), LOSS_PERCENT, 30);
 
         Violation found =
                 Seeds.firstViolation(
                         SEEDS,
+                        seedHint,
                         seed ->
                                 new TimedSimulation(
                                                 seed,

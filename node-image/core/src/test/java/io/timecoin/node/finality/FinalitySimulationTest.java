@@ -62,7 +62,11 @@ class FinalitySimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")
     void aPlantedMistakeIsFound(FinalityDefect defect) {
-        assertThat(Seeds.firstViolation(BUDGET, seed -> run(seed, defect, defect.course())))
+        assertThat(
+                        Seeds.firstViolation(
+                                BUDGET,
+                                defect.seedHint(),
+                                seed -> run(seed, defect, defect.course())))
                 .isNotNull();
     }
 

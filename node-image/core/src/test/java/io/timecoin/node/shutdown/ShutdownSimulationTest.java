@@ -22,7 +22,9 @@ class ShutdownSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")
     void aPlantedMistakeIsFound(ShutdownDefect defect) {
-        assertThat(Seeds.firstViolation(2_000, seed -> new ShutdownSimulation(seed, defect).run()))
+        assertThat(
+                        Seeds.firstViolation(
+                                2_000, 0, seed -> new ShutdownSimulation(seed, defect).run()))
                 .isNotNull();
     }
 }

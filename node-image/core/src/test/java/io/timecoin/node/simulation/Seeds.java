@@ -31,12 +31,20 @@ public final class Seeds {
         }
     }
 
-    /** Returns the first violation that a planted defect causes, and fails if none of the seeds finds one. */
-    public static Violation firstViolation(int seeds, LongConsumer run) {
-        for (long seed = 0; seed < seeds; seed++) {
+    /**
+     * Returns the first violation that a planted defect causes, and fails if none of the seeds finds one.
+     *
+     * @param hint the seed that found it last time; the search starts there and wraps around, so a stale hint only costs time
+     */
+    public static Violation firstViolation(int seeds, int hint, LongConsumer run) {
+        for (long tried = 0; tried < seeds; tried++) {
+            long seed = (hint + tried) % seeds;
             try {
                 run.accept(seed);
             } catch (Violation found) {
+                if (seed != hint) {
+                    System.out.printf("found with seed %d, not with the hint %d%n", seed, hint);
+                }
                 return found;
             }
         }
