@@ -30,7 +30,8 @@ public final class FakeOperator {
 
     private final FakeNetwork network;
     private final String owner;
-    private String stored = write(TimeNetworkStatus.builder().build());
+    private String storedJson = write(TimeNetworkStatus.builder().build());
+    private TimeNetworkStatus stored = parse(storedJson);
     private int storedVersion;
     private final List<RolloutEvent> events = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
@@ -47,14 +48,14 @@ public final class FakeOperator {
     }
 
     /** The state that a leader read before deciding. */
-    public record Read(String status, int version, Observation observed, Instant now) {}
+    public record Read(TimeNetworkStatus status, int version, Observation observed, Instant now) {}
 
     public Read read() {
         return new Read(stored, storedVersion, network.observeThoseOf(owner), network.now());
     }
 
     public Decision decide(TimeNetwork resource, Read read) {
-        return Rollout.decide(resource, read.observed(), parse(read.status()), read.now());
+        return Rollout.decide(resource, read.observed(), read.status(), read.now());
     }
 
     /** Stores the status. Returns false if another leader has written it since the read. */
@@ -62,7 +63,11 @@ public final class FakeOperator {
         if (read.version() != storedVersion) {
             return false;
         }
-        stored = write(decision.status());
+        String json = write(decision.status());
+        if (!json.equals(storedJson)) {
+            storedJson = json;
+            stored = parse(json);
+        }
         storedVersion++;
         events.addAll(decision.events());
         return true;
@@ -74,7 +79,7 @@ public final class FakeOperator {
             switch (action) {
                 case Action.Assign(String name, String revision, boolean atOnce) -> {
                     if (network.isMember(owner + name)) {
-                        check(parse(read.status()).rollout(), name);
+                        check(read.status().rollout(), name);
                     } else if (!isInWave(read, name)) {
                         checkIntent(read, name);
                     }
@@ -101,13 +106,13 @@ public final class FakeOperator {
     }
 
     private static boolean isInWave(Read read, String name) {
-        RolloutStatus rollout = parse(read.status()).rollout();
+        RolloutStatus rollout = read.status().rollout();
         return rollout != null && rollout.upgrading().contains(name);
     }
 
     private void checkIntent(Read read, String name) {
         boolean named =
-                Optional.ofNullable(parse(read.status()).scaling())
+                Optional.ofNullable(read.status().scaling())
                         .filter(scaling -> scaling.masternode().equals(name))
                         .isPresent();
         if (!named) {
@@ -127,7 +132,7 @@ public final class FakeOperator {
     }
 
     public TimeNetworkStatus status() {
-        return parse(stored);
+        return stored;
     }
 
     public List<Action> actions() {
