@@ -134,6 +134,8 @@ final class DatabaseOptions implements AutoCloseable {
                         .setTableCacheNumshardbits(0)
                         // One thread to flush, one to compact.
                         .setMaxBackgroundJobs(2)
+                        // By default, opening starts 15 threads for each column family.
+                        .setMaxFileOpeningThreads(1)
                         .setCompactionReadaheadSize(FILE_BUFFER)
                         .setWritableFileMaxBufferSize(FILE_BUFFER)
                         // Besides the event loop, only housekeeping writes, and rarely.
