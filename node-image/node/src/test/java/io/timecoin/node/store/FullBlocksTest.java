@@ -53,7 +53,8 @@ class FullBlocksTest {
     private static final int LARGEST_RECORD_PAYMENTS = 68_000;
 
     private static final int RECORD_PART_BYTES = 512 * 1_024;
-    private static final Path FLAGS = Path.of("src/main/image/jvm.options");
+    private static final Path FLAGS =
+            Path.of(System.getProperty("basedir", ""), "src/main/image/jvm.options");
     private static final String SERVING = "serving ";
 
     private final TestChain chain = TestChain.withValidRewardAddress();
