@@ -5,6 +5,7 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Build;
 import io.timecoin.timenet.image.Distribution;
+import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.image.TrainedCaches;
@@ -133,7 +134,10 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             return OperatorImage.of(name, settings, checkout, program, Optional.empty());
         }
         Distribution node = Distribution.ofCheckout(checkout).with(architecture.natives(checkout));
-        return node(name, settings, node, Training.NONE, Optional.empty());
+        Image image = localImage(name, settings, node, Training.NONE);
+        return isTestnet(name)
+                ? TestnetImage.of(name, settings, image, checkout, Optional.empty())
+                : NodeImage.of(name, image, node, Optional.empty());
     }
 
     private ContainerImage trained(
@@ -145,29 +149,28 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             return OperatorImage.of(name, settings, checkout, program, cache);
         }
         Distribution node = Distribution.ofCheckout(checkout);
-        Training training =
+        TrainedCaches caches =
                 new TrainedCaches(runtime.caches(), new NodeTraining(runtime.java(), clock, say));
-        Optional<Path> testnetCache =
-                isTestnet(name)
-                        ? new TestnetTraining(runtime, say).cacheOf(checkout)
-                        : Optional.empty();
-        return node(name, settings, node, training, testnetCache);
+        Image image = localImage(name, settings, node, caches);
+        if (isTestnet(name)) {
+            Optional<Path> cache = new TestnetTraining(runtime, say).cacheOf(checkout);
+            return TestnetImage.of(name, settings, image, checkout, cache);
+        }
+        return NodeImage.of(
+                name,
+                image,
+                node,
+                image.manifest().cached() ? Optional.of(caches.fileFor(image)) : Optional.empty());
     }
 
-    private ContainerImage node(
+    /** A testnet's settings are for its container, not for its nodes. */
+    private Image localImage(
             ImageReference name,
             Map<String, String> settings,
-            Distribution distribution,
-            Training training,
-            Optional<Path> testnetCache)
-            throws IOException {
-        ImageBuild build =
-                new ImageBuild(
-                        new ImageStore(work.resolve("nodes")), distribution, training, clock);
-        return isTestnet(name)
-                ? TestnetImage.of(
-                        name, settings, build.build(name, Map.of()), checkout, testnetCache)
-                : NodeImage.of(name, build.build(name, settings));
+            Distribution source,
+            Training training) {
+        return new ImageBuild(new ImageStore(work.resolve("nodes")), source, training, clock)
+                .build(name, isTestnet(name) ? Map.of() : settings);
     }
 
     private ContainerWriter writer(BaseImage base, Architecture architecture) {

@@ -52,6 +52,14 @@ final class Layers {
         return layer.build();
     }
 
+    /** Creates a layer with one file at the given path. */
+    static FileEntriesLayer file(String name, Path file, Path inImage) throws IOException {
+        return FileEntriesLayer.builder()
+                .setName(name)
+                .addEntry(entry(file, inImage, ROOT))
+                .build();
+    }
+
     /** The same layer without native code of other platforms. */
     static FileEntriesLayer shippable(FileEntriesLayer layer, NativeCode nativeCode)
             throws IOException {

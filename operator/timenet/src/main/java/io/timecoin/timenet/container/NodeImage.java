@@ -3,9 +3,9 @@ package io.timecoin.timenet.container;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.Image;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +29,16 @@ final class NodeImage {
 
     private NodeImage() {}
 
-    /** Converts a local node image, including its AOT cache if it has one. */
-    static ContainerImage of(ImageReference name, Image image) throws IOException {
+    /**
+     * Converts a local node image. The layers are read from the originals of its files: Jib caches layers by source path, and would
+     * compress each tag's copies again.
+     *
+     * @param source what the image was built from
+     * @param cache the original of its AOT cache, if it has one
+     */
+    static ContainerImage of(
+            ImageReference name, Image image, Distribution source, Optional<Path> cache)
+            throws IOException {
         return new ContainerImage(
                 name,
                 "TIME Coin masternode",
@@ -41,24 +49,26 @@ final class NodeImage {
                 PORTS,
                 Optional.of(DATA),
                 image.nativeLibraries(),
-                layers(image),
+                layers(image, source, cache),
                 List.of());
     }
 
     /** Orders the layers from least to most frequently changed. */
-    private static List<FileEntriesLayer> layers(Image image) throws IOException {
+    private static List<FileEntriesLayer> layers(
+            Image image, Distribution source, Optional<Path> cache) throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();
-        layers.add(Layers.files("native libraries", image.nativeLibraries(), NATIVES));
-        layers.add(Layers.files("dependencies", jars(image, false), LIBRARIES));
-        layers.add(Layers.files("node", jars(image, true), LIBRARIES));
-        if (Files.exists(image.cache())) {
-            layers.add(Layers.files("cache", List.of(image.cache()), ContainerImage.FOLDER));
+        layers.add(Layers.files("native libraries", source.natives(), NATIVES));
+        layers.add(Layers.files("dependencies", jars(source, false), LIBRARIES));
+        layers.add(Layers.files("node", jars(source, true), LIBRARIES));
+        if (cache.isPresent()) {
+            Path inImage = ContainerImage.FOLDER.resolve(image.cache().getFileName());
+            layers.add(Layers.file("cache", cache.get(), inImage));
         }
         return layers;
     }
 
-    private static List<Path> jars(Image image, boolean own) {
-        return image.jars().stream()
+    private static List<Path> jars(Distribution source, boolean own) {
+        return source.jars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("time-") == own)
                 .toList();
     }

@@ -19,7 +19,7 @@ public record TrainedCaches(Path folder, Training training) implements Training 
     @Override
     public boolean train(Image image) {
         try {
-            Path kept = folder.resolve(fingerprint(image));
+            Path kept = fileFor(image);
             if (Files.exists(kept)) {
                 Files.createLink(image.cache(), kept);
                 return true;
@@ -34,6 +34,11 @@ public record TrainedCaches(Path folder, Training training) implements Training 
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the path of the cache that an image shares, which exists if its training succeeded. */
+    public Path fileFor(Image image) throws IOException {
+        return folder.resolve(fingerprint(image));
     }
 
     private static String fingerprint(Image image) throws IOException {
