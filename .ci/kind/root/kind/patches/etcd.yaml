@@ -16,3 +16,4 @@ spec:
     startupProbe: {httpGet: {path: /health}}
     livenessProbe: {httpGet: {path: /health}}
     readinessProbe: {httpGet: {path: /health}}
+    env: [{name: GOGC, value: "400"}, {name: GOMAXPROCS, value: "1"}]
