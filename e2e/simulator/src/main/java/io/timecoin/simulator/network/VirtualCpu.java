@@ -27,6 +27,9 @@ public final class VirtualCpu {
     /** Encoding a UTXO change for a commit. */
     private static final Duration ENCODED_CHANGE = Duration.ofNanos(5_000);
 
+    /** A long step runs in slices of this length, so that a change of speed applies to the rest of it. */
+    private static final Duration SLICE = Duration.ofSeconds(1);
+
     private Duration used = Duration.ZERO;
     private Duration charged = Duration.ZERO;
     private double speed = Double.POSITIVE_INFINITY;
@@ -54,12 +57,28 @@ public final class VirtualCpu {
         used = used.plus(SIGNATURE_CHECK);
     }
 
-    /** Counts a step with these effects, and returns how long it took. */
-    Duration onStep(List<NodeEffect> effects) {
+    /** Counts the work of a step with these effects. */
+    void onStep(List<NodeEffect> effects) {
         used = effects.stream().map(VirtualCpu::cost).reduce(used.plus(MESSAGE), Duration::plus);
-        Duration work = used.minus(charged);
+    }
+
+    /** Does up to one slice of the counted work, and returns how long that takes. */
+    Duration runSlice() {
+        long work =
+                Math.min(
+                        used.minus(charged).toNanos(),
+                        Math.round((double) SLICE.toNanos() * speed));
+        charged = charged.plusNanos(work);
+        return Duration.ofNanos(Math.round((double) work / speed));
+    }
+
+    boolean hasWorkLeft() {
+        return !charged.equals(used);
+    }
+
+    /** Drops the rest of the step that a crash interrupts. */
+    void dropWork() {
         charged = used;
-        return Duration.ofNanos(Math.round((double) work.toNanos() / speed));
     }
 
     /** Returns how long a background thread encodes UTXO changes. It is never zero, so that events can intervene. */

@@ -23,9 +23,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +57,10 @@ public final class VirtualNode {
     private Optional<PlannedCrash> plannedCrash = Optional.empty();
 
     private final Map<NodeTimer, Long> timers = new HashMap<>();
-    private final Deque<NodeEvent> inbox = new ArrayDeque<>();
-    private final Deque<NodeEvent> dueTimers = new ArrayDeque<>();
+    private final VirtualInbox inbox = new VirtualInbox();
     private Optional<NodeCore> core = Optional.empty();
     private Optional<RecoveryAnswer> answer = Optional.empty();
     private boolean busy;
-    private boolean tookTimer;
     private int incarnation;
     private long timersArmed;
     private long writes;
@@ -244,9 +240,9 @@ public final class VirtualNode {
         }
         core = Optional.empty();
         busy = false;
+        cpu.dropWork();
         timers.clear();
         inbox.clear();
-        dueTimers.clear();
         network.links().disconnect(this);
     }
 
@@ -259,9 +255,7 @@ public final class VirtualNode {
 
     public void deliver(NodeEvent event) {
         if (isUp()) {
-            // As in the event loop, a timeout overtakes the messages that would have prevented it.
-            (event instanceof NodeEvent.TimerFired && cpu.isLimited() ? dueTimers : inbox)
-                    .add(event);
+            inbox.add(event, cpu.isLimited());
             processEvents();
         }
     }
@@ -279,24 +273,28 @@ public final class VirtualNode {
     }
 
     private void processEvents() {
-        while (isUp() && !busy && !(dueTimers.isEmpty() && inbox.isEmpty())) {
-            NodeEvent event = nextEvent();
+        while (isUp() && !busy && !inbox.isEmpty()) {
+            NodeEvent event = inbox.take();
             network.observer().beforeEvent(this, event);
-            perform(core.orElseThrow().step(event, clock()));
+            List<NodeEffect> effects = core.orElseThrow().step(event, clock());
+            cpu.onStep(effects);
+            perform(effects);
         }
-    }
-
-    /** Timers go first, but never twice in a row: a tick of the event loop takes at least one event. */
-    private NodeEvent nextEvent() {
-        tookTimer = !dueTimers.isEmpty() && (!tookTimer || inbox.isEmpty());
-        return (tookTimer ? dueTimers : inbox).remove();
     }
 
     /** Performs the effects after the CPU and disk delays; the inbox waits meanwhile. */
     private void perform(List<NodeEffect> effects) {
+        Duration computing = cpu.runSlice();
+        if (cpu.hasWorkLeft()) {
+            afterBusy(computing, () -> perform(effects));
+            return;
+        }
         boolean stores = !NodeEffect.writes(effects).isEmpty();
         Runnable done = stores ? () -> write(effects) : () -> effects.forEach(this::perform);
-        Duration delay = cpu.onStep(effects).plus(stores ? diskDelay : Duration.ZERO);
+        afterBusy(computing.plus(stores ? diskDelay : Duration.ZERO), done);
+    }
+
+    private void afterBusy(Duration delay, Runnable done) {
         if (delay.isZero()) {
             done.run();
             return;

@@ -49,6 +49,7 @@ final class GeneratedScenario {
 
     private static final int ACTIONS = 40;
     private static final int LONGEST_PAUSE_MILLIS = 2_500;
+    private static final int MAX_SKEW_SECONDS = 30;
 
     /** After the repair, every node commits a new block within this time plus one interval. */
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
@@ -120,6 +121,12 @@ final class GeneratedScenario {
                 () -> network.reached(next),
                 "blocks resume");
         owner.pay();
+        // Enough fast clocks decide blocks early, and no further block is due until time catches
+        // up.
+        network.await(
+                Duration.ofSeconds(MAX_SKEW_SECONDS),
+                () -> network.due() >= network.height(),
+                "the slot of the latest block begins");
         PaymentScenarios.settle(simulation, network, spender);
     }
 
@@ -157,7 +164,10 @@ final class GeneratedScenario {
             }
             case SLOW_DISKS -> node.slowDisk(Duration.ofMillis(random.nextInt(300)));
             case SLOWDOWNS -> node.cpu().runAt(random.nextBoolean() ? 0.003 : 1);
-            case WRONG_CLOCKS -> node.skewClock(Duration.ofSeconds(random.nextInt(-30, 30)));
+            case WRONG_CLOCKS ->
+                    node.skewClock(
+                            Duration.ofSeconds(
+                                    random.nextInt(-MAX_SKEW_SECONDS, MAX_SKEW_SECONDS)));
             case LATENCY ->
                     network.conditions()
                             .latency(Duration.ZERO, Duration.ofMillis(random.nextInt(1, 400)));

@@ -180,6 +180,22 @@ class ScenarioTest {
         run(Scenario.GENERATED, seed);
     }
 
+    /** The simulator ran a step that had begun on a starved CPU to its end at that speed, long after the repair. */
+    @ParameterizedTest
+    @ValueSource(longs = 30_663)
+    @Tag("slow")
+    void theEndOfASlowdownSpeedsUpTheRunningStep(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
+    /** Two of four clocks were fast, so the next slot was 29 s away when they were corrected. */
+    @ParameterizedTest
+    @ValueSource(longs = 30_911)
+    @Tag("slow")
+    void paymentsAreConfirmedAfterFastClocksRanTheChainAhead(long seed) {
+        run(Scenario.GENERATED, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {
