@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +36,8 @@ final class Host implements AutoCloseable {
         Eventually.await("systemd of " + name, this::isUp);
         // Container images forbid packages from starting services; a real host does not.
         run("rm", "-f", POLICY);
+        // Otherwise every installation parses this machine's package lists.
+        run("rm", "-rf", "/etc/apt/sources.list", "/etc/apt/sources.list.d");
     }
 
     /** The prerequisites that this machine lacks. */
@@ -142,8 +143,10 @@ final class Host implements AutoCloseable {
 
     /** The node's status, or empty if it does not respond. */
     Optional<NodeStatus> status() {
-        return answers("curl", "-fso", "/run/status", "http://127.0.0.1:24101/status")
-                ? Optional.of(StatusCodec.parse(run("cat", "/run/status")))
+        CommandResult answer =
+                new RunningCommand(inside("curl", "-fs", "http://127.0.0.1:24101/status")).finish();
+        return answer.exitCode() == 0
+                ? Optional.of(StatusCodec.parse(answer.output()))
                 : Optional.empty();
     }
 
@@ -158,8 +161,7 @@ final class Host implements AutoCloseable {
 
     /** Whether the node's head block is from the latest slot. */
     boolean isInTime(Duration interval) {
-        return status().flatMap(status -> status.chain().headTime())
-                .filter(slot -> slot.plus(interval.multipliedBy(2)).isAfter(Instant.now()))
+        return status().filter(status -> Node.hasBlockWithin(status, interval.multipliedBy(2)))
                 .isPresent();
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One local network serves wallets, survives faults, and is recovered from a lost quorum. Each group of tests also passes alone. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(2)
+@Order(1)
 class LocalChainIT {
     private final Timenet timenet;
 

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +46,14 @@ public record Node(String address) {
                 .filter(block -> block.height() == height)
                 .map(NodeStatus.RecentBlock::hash)
                 .findFirst();
+    }
+
+    /** Whether the slot of a node's head block began less than this long ago. */
+    public static boolean hasBlockWithin(NodeStatus node, Duration age) {
+        return node.chain()
+                .headTime()
+                .filter(slot -> slot.plus(age).isAfter(Instant.now()))
+                .isPresent();
     }
 
     /** Whether all nodes have the same block at their highest common height. */

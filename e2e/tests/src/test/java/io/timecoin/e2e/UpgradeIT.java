@@ -8,20 +8,23 @@ import io.timecoin.node.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Upgrades a local network of the previous release to this build under load, following docs/upgrade.md. */
-@Isolated("other tests would take the CPU that a block needs to meet its slot")
+@Order(Integer.MAX_VALUE)
 class UpgradeIT {
     private static final String IMAGE = "time-node:" + CurrentRelease.VERSION;
 
     /** Long enough for a block beside a starting JVM on a shared machine; short enough that a stalled chain misses a slot. */
-    private static final String BLOCK_INTERVAL = "blockInterval: 5s";
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(5);
 
     private final Path folder;
     private final Timenet timenet;
@@ -39,7 +42,9 @@ class UpgradeIT {
     }
 
     @Test
-    void noSlotIsMissedAndNoPaymentIsLost() throws IOException {
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // includes the wait for the other classes
+    void noSlotIsMissedAndNoPaymentIsLost(MachineLock.Share machine)
+            throws IOException, InterruptedException {
         startThePreviousRelease();
         List<Instant> starts = statuses().stream().map(NodeStatus::startedAt).toList();
 
@@ -47,6 +52,12 @@ class UpgradeIT {
                 .contains("timenet upgrade --image " + IMAGE);
         assertThat(statuses()).extracting(NodeStatus::startedAt).isEqualTo(starts);
 
+        machine.awaitExclusive();
+        Eventually.await(
+                "no overdue block",
+                () ->
+                        statuses().stream()
+                                .allMatch(node -> Node.hasBlockWithin(node, BLOCK_INTERVAL)));
         NodeStatus.Chain before = statuses().getFirst().chain();
         Load.during(
                 timenet.start(Load.arguments(20)),
@@ -76,7 +87,9 @@ class UpgradeIT {
         Path manifest =
                 Files.writeString(
                         folder.resolve("network.yaml"),
-                        example.replace("blockInterval: 2s", BLOCK_INTERVAL));
+                        example.replace(
+                                "blockInterval: 2s",
+                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s"));
 
         timenet.run(previous.timenet("up", manifest.toString(), timenet.portOption())).succeeded();
 

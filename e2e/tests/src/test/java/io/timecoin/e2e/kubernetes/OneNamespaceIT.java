@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
-@Order(5)
+@Order(4)
 class OneNamespaceIT {
     private final TestCluster cluster;
     private final TestNetwork network;

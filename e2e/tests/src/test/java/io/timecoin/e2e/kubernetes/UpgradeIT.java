@@ -7,27 +7,33 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Load;
+import io.timecoin.e2e.MachineLock;
+import io.timecoin.e2e.Node;
 import io.timecoin.e2e.PreviousRelease;
 import io.timecoin.e2e.Timenet;
 import io.timecoin.node.status.NodeStatus;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The operator and a network of the previous release are upgraded as docs/upgrade.md says, to the manifests and images that
- * {@code timenet release} ships.
+ * {@code timenet release} ships. It runs last, because it does not put the shared operator back.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Isolated(
-        "it replaces the operator for good, and other tests would take the CPU that a block needs")
+@ResourceLock(OnCluster.NODES)
+@Order(Integer.MAX_VALUE - 1)
 class UpgradeIT {
     /** Long enough for a block beside a starting Pod on a shared machine; short enough that a stalled chain misses a slot. */
-    private static final String BLOCK_INTERVAL = "blockInterval: 5s";
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(5);
 
     private final TestCluster cluster;
     private final Path folder;
@@ -47,7 +53,9 @@ class UpgradeIT {
     }
 
     @Test
-    void theOperatorRestartsNoMasternodeAndItsRolloutMissesNoSlot() {
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // includes the wait for the other classes
+    void theOperatorRestartsNoMasternodeAndItsRolloutMissesNoSlot(MachineLock.Share machine)
+            throws InterruptedException {
         CurrentRelease release = CurrentRelease.get();
         cluster.load(List.of(release.archive("time-operator"), release.archive("time-node")));
         startThePreviousRelease();
@@ -57,6 +65,10 @@ class UpgradeIT {
 
         assertThat(network.uids()).isEqualTo(pods);
 
+        machine.awaitExclusive();
+        Eventually.await(
+                "no overdue block",
+                () -> nodes().stream().allMatch(node -> Node.hasBlockWithin(node, BLOCK_INTERVAL)));
         NodeStatus.Chain before = network.node("gold-0").orElseThrow().chain();
         Load.during(
                 timenet.start(network.withOptions(Load.arguments(10))),
@@ -90,7 +102,9 @@ class UpgradeIT {
                 manifest,
                 network.yaml("Delete")
                         .replace(Images.NODE, PreviousRelease.NODE_IMAGE)
-                        .replace("blockInterval: 4s", BLOCK_INTERVAL));
+                        .replace(
+                                "blockInterval: 4s",
+                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s"));
         cluster.kubectl("apply", "--server-side", "-f", manifest.toString());
         network.awaitComplete();
         assertThat(nodes())

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @OnCluster(ClusterLayout.THREE_ZONES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(3)
+@Order(2)
 class WorkersIT {
     private static final int ZONES = 3;
     private static final ExternalProgram DOCKER =
