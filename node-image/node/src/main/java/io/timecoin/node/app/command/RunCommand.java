@@ -28,11 +28,14 @@ public final class RunCommand implements Callable<Integer> {
     /** Time allowed for connections to close gracefully; all important state is always on disk. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Kubernetes signals a Pod and removes it from its Services at the same time; kube-proxy needs a second or two for that. */
-    private static final Duration ENDPOINT_REMOVAL = Duration.ofSeconds(3);
+    /**
+     * The time without a call after which a Pod counts as removed from its Services. Kubernetes starts that removal with
+     * the signal; kube-proxy needs a second or two, and longer on a busy cluster.
+     */
+    private static final Duration DRAIN_QUIET = Duration.ofSeconds(3);
 
-    /** Together with {@link #CLOSE_TIMEOUT}, this fits a Pod's minimum grace period of 10 seconds. */
-    private static final Duration MAX_DRAIN = Duration.ofSeconds(5);
+    /** Together with {@link #CLOSE_TIMEOUT}, this fits the 30 seconds that a Pod's grace period adds to the stop timeout. */
+    private static final Duration MAX_DRAIN = Duration.ofSeconds(15);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration DNS_POLL_INTERVAL = Duration.ofSeconds(1);
@@ -83,7 +86,7 @@ public final class RunCommand implements Callable<Integer> {
         NodeConfig config = setup.config();
         try {
             if (setup.role() == NodeRole.POD) {
-                node.node().drain(ENDPOINT_REMOVAL, MAX_DRAIN);
+                node.node().drain(DRAIN_QUIET, MAX_DRAIN);
             }
             node.requestShutdown(config.stopTimeout());
             boolean clean = awaitExit(node, config, closed);

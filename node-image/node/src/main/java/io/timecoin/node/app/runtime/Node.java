@@ -370,8 +370,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** See {@link HttpServer#drain}. */
-    public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
-        rpc.drain(atLeast, atMost);
+    public void drain(Duration quiet, Duration atMost) throws InterruptedException {
+        rpc.drain(quiet, atMost);
     }
 
     /** Ends {@link #run}; any thread may call it. */

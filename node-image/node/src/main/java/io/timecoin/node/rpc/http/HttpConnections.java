@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  * some of the slots, WebSockets have their own limit, and a new connection evicts an idle one.
  */
 final class HttpConnections {
+    private static final Set<Audience> CALLS = Set.of(Audience.TRUSTED, Audience.AUTHENTICATED);
+
     private final HttpLimits limits;
 
     /** Plain HTTP connections with their client addresses. */
@@ -34,13 +36,15 @@ final class HttpConnections {
     private final Set<Channel> sockets = new HashSet<>();
 
     private volatile boolean draining;
+    private volatile long lastCallEnded;
 
     HttpConnections(HttpLimits limits) {
         this.limits = limits;
     }
 
-    /** Thread-safe. */
+    /** Starts to drain; {@link #lastCall} counts from now. Thread-safe. */
     void drain() {
+        lastCallEnded = System.nanoTime();
         draining = true;
     }
 
@@ -49,9 +53,9 @@ final class HttpConnections {
         return draining;
     }
 
-    /** Thread-safe. */
-    boolean hasCallsInProgress() {
-        return countInProgress(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED)) > 0;
+    /** Returns the {@link System#nanoTime} at which a call was last in progress. Thread-safe. */
+    long lastCall() {
+        return countInProgress(CALLS) > 0 ? System.nanoTime() : lastCallEnded;
     }
 
     /** Adds a new connection as idle, evicting one if necessary; returns false if all slots are busy. */
@@ -86,9 +90,7 @@ final class HttpConnections {
                 switch (audience) {
                     case PROBES -> true;
                     case ANYONE -> countInProgress(EnumSet.of(Audience.ANYONE)) < limits.reads();
-                    case TRUSTED, AUTHENTICATED ->
-                            countInProgress(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED))
-                                    < limits.calls();
+                    case TRUSTED, AUTHENTICATED -> countInProgress(CALLS) < limits.calls();
                 };
         if (room) {
             waiting.remove(channel);
@@ -104,6 +106,9 @@ final class HttpConnections {
     /** Marks a connection as idle once its response is ready. */
     void markIdle(Channel channel) {
         if (open.containsKey(channel)) {
+            if (CALLS.contains(working.getOrDefault(channel, Audience.ANYONE))) {
+                lastCallEnded = System.nanoTime();
+            }
             working.remove(channel);
             waiting.add(channel);
         }

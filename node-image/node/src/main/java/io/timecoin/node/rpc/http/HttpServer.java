@@ -121,16 +121,17 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Closes each connection after its next response, so that clients reconnect elsewhere. The server keeps serving.
+     * Closes each connection after its next response, so that clients reconnect elsewhere, and waits until calls have
+     * ceased. The server keeps serving.
      *
-     * @param atLeast how long to wait for a load balancer to stop sending requests
-     * @param atMost how long to wait in total while calls are in progress
+     * @param quiet the time without a call that shows that load balancers have dropped this server
+     * @param atMost how long to wait in total
      */
-    public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
+    public void drain(Duration quiet, Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
         context.connections().drain();
-        Thread.sleep(atLeast);
-        while (context.connections().hasCallsInProgress() && System.nanoTime() - deadline < 0) {
+        while (System.nanoTime() - context.connections().lastCall() < quiet.toNanos()
+                && System.nanoTime() - deadline < 0) {
             Thread.sleep(DRAIN_POLL_INTERVAL);
         }
     }

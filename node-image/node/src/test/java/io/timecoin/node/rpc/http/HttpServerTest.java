@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,13 +69,16 @@ class HttpServerTest {
     }
 
     @Test
-    void drainWaitsForTheCallInProgressAndClosesItsConnection() throws Exception {
+    void drainOutlastsTheCallInProgressAndClosesItsConnection() throws Exception {
+        Duration quiet = Duration.ofMillis(200);
+        AtomicLong drainEnd = new AtomicLong();
         try (RawClient client = new RawClient(server)) {
             client.send("GET /work HTTP/1.1\r\nHost: x\r\n\r\n");
             working.await();
             FutureTask<Long> drained =
                     new FutureTask<>(() -> {
-                        server.drain(Duration.ZERO, LONG);
+                        server.drain(quiet, LONG);
+                        drainEnd.set(System.nanoTime());
                         return released.getCount();
                     });
             Thread drain = Thread.ofPlatform().start(drained);
@@ -82,11 +86,15 @@ class HttpServerTest {
                 Thread.onSpinWait();
             }
 
+            long release = System.nanoTime();
             released.countDown();
 
             assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("connection: close");
             assertThat(client.closedByServer()).isTrue();
             assertThat(drained.get()).as("calls that were still blocked").isZero();
+            assertThat(drainEnd.get() - release)
+                    .as("the quiet period restarts with each call")
+                    .isGreaterThanOrEqualTo(quiet.toNanos());
         }
     }
 
