@@ -14,6 +14,7 @@ import io.timecoin.node.finality.mempool.PendingState.Valid;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
+import io.timecoin.node.finality.mempool.UtxoSums;
 import io.timecoin.node.step.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,6 +29,7 @@ final class Certifier {
     private final SpendableOutputs outputs;
     private final Approvals approvals;
     private final Certificates certificates;
+    private final UtxoSums sums;
     private final FinalityNotifier announcements;
     private final Step<FinalityEffect> step;
     private long finalized;
@@ -40,6 +42,7 @@ final class Certifier {
             SpendableOutputs outputs,
             Approvals approvals,
             Certificates certificates,
+            UtxoSums sums,
             Step<FinalityEffect> step) {
         this.chain = chain;
         this.rules = rules;
@@ -48,6 +51,7 @@ final class Certifier {
         this.outputs = outputs;
         this.approvals = approvals;
         this.certificates = certificates;
+        this.sums = sums;
         this.announcements = new FinalityNotifier(chain, outputs, step);
         this.step = step;
     }
@@ -118,6 +122,7 @@ final class Certifier {
         pending.certify(valid, certificate, step.now());
         pool.certified(pending);
         approvals.certified(pending);
+        sums.add(pending);
         if (!pending.isCertificateStored()) {
             certificates.store(certificate);
         }

@@ -28,10 +28,10 @@ import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PaymentSource;
-import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.mempool.TopologicalSort;
+import io.timecoin.node.finality.mempool.UtxoSums;
 import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -95,9 +95,10 @@ public final class Finality {
         Orphans orphans = new Orphans();
         Certificates certificates = new Certificates(stored, step);
         this.backPressure = new BackPressure(chain, pool);
-        this.contents = new MempoolView(chain, pool, stored, certificates);
         this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);
         this.outputs = new SpendableOutputs(chain, pool, locks);
+        UtxoSums sums = new UtxoSums(pool, outputs);
+        this.contents = new MempoolView(chain, pool, stored, certificates, sums);
 
         this.handover =
                 new LockHandover(
@@ -115,7 +116,8 @@ public final class Finality {
                 new Approvals(
                         chain, rules.chainId(), own, pool, locks, handover, step, this::approved);
         this.certifier =
-                new Certifier(chain, rules, pool, orphans, outputs, approvals, certificates, step);
+                new Certifier(
+                        chain, rules, pool, orphans, outputs, approvals, certificates, sums, step);
         this.cleaner =
                 new MempoolCleaner(
                         pool,
@@ -180,11 +182,6 @@ public final class Finality {
     /** Whether the current voter set has certified this mempool transaction. */
     public boolean isCertified(Hash txid) {
         return pool.find(txid).filter(PendingTransaction::isCertified).isPresent();
-    }
-
-    /** Whether the structure, input ownership and signatures of this transaction have been verified. */
-    public boolean isChecked(Hash txid) {
-        return pool.find(txid).filter(pending -> !(pending.state() instanceof Waiting)).isPresent();
     }
 
     /** Returns this node's lock report for an ended voter set, to answer a masternode's request. */

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.KnownPayments;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
@@ -9,7 +10,9 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.UtxoSums;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Live, read-only view of the mempool. Only the thread that owns {@link Finality} may use it. */
-public final class MempoolView {
+public final class MempoolView implements KnownPayments {
     /** A leader includes only certificates at least this old, by which time the other voters have them too. */
     private static final Duration INCLUDE_AFTER = Duration.ofSeconds(1);
 
@@ -32,13 +35,19 @@ public final class MempoolView {
     private final Mempool pool;
     private final FinalityStore stored;
     private final Certificates certificates;
+    private final UtxoSums sums;
 
     public MempoolView(
-            FinalityChain chain, Mempool pool, FinalityStore stored, Certificates certificates) {
+            FinalityChain chain,
+            Mempool pool,
+            FinalityStore stored,
+            Certificates certificates,
+            UtxoSums sums) {
         this.chain = chain;
         this.pool = pool;
         this.stored = stored;
         this.certificates = certificates;
+        this.sums = sums;
     }
 
     /**
@@ -84,6 +93,16 @@ public final class MempoolView {
                 .map(Transaction::txid)
                 .filter(txid -> pool.find(txid).filter(PendingTransaction::isCertified).isEmpty())
                 .toList();
+    }
+
+    @Override
+    public boolean isChecked(Hash txid) {
+        return pool.find(txid).filter(pending -> !(pending.state() instanceof Waiting)).isPresent();
+    }
+
+    @Override
+    public PartialSum sumOf(Block block) {
+        return sums.sumOf(block);
     }
 
     /** Returns the status of a mempool transaction. */

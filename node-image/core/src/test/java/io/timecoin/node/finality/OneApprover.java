@@ -103,6 +103,10 @@ final class OneApprover {
         return new FinalityEvent.Committed(block);
     }
 
+    UtxoSource unspent() {
+        return outpoint -> Optional.ofNullable(unspent.get(outpoint));
+    }
+
     void activate(RuleSet next) {
         inForce = next;
     }
@@ -242,7 +246,7 @@ final class OneApprover {
     private final class Chain implements FinalityChain {
         @Override
         public UtxoSource unspent() {
-            return outpoint -> Optional.ofNullable(unspent.get(outpoint));
+            return OneApprover.this.unspent();
         }
 
         @Override

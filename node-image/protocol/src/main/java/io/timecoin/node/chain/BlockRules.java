@@ -9,7 +9,6 @@ import io.timecoin.node.masternode.Motion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,14 +26,13 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
      *
      * @param members the membership at the block's height
      * @param unspent the UTXO set after the tip
-     * @param known whether the format, owners and signatures of the transaction with this ID are already verified
      */
     public BlockVerdict check(
             ChainState state,
             Membership members,
             Block block,
             UtxoSource unspent,
-            Predicate<Hash> known) {
+            KnownPayments known) {
         return begin(state, members, block, unspent, known)
                 .advance(Integer.MAX_VALUE)
                 .orElseThrow();
@@ -57,7 +55,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             Membership members,
             Block block,
             UtxoSource unspent,
-            Predicate<Hash> known) {
+            KnownPayments known) {
         Optional<BlockTerms> stated =
                 BlockTerms.of(block).filter(terms -> mayFollow(terms.rules()));
         if (stated.isEmpty()) {

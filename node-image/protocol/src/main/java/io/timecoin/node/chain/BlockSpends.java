@@ -2,18 +2,18 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.chain.BlockVerdict.Invalid;
 import io.timecoin.node.chain.BlockVerdict.Violation;
-import io.timecoin.node.crypto.Hash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /** Validates the transactions after a block's coinbase in order, a slice at a time. Each may spend earlier ones' outputs. */
 final class BlockSpends {
     private final TransactionRules rules;
     private final List<Transaction> transactions;
     private final UtxoOverlay unspent;
-    private final Predicate<Hash> known;
+    private final KnownPayments known;
+    private final IntPredicate isSummed;
 
     private final List<UtxoChange> changes = new ArrayList<>();
     private UtxoAccumulator accumulator;
@@ -25,19 +25,20 @@ final class BlockSpends {
     /**
      * @param unspent the UTXO set before the block
      * @param accumulator the accumulator of that set
-     * @param known whether the format, owners and signatures of the transaction with this ID are already verified
      */
     BlockSpends(
             TransactionRules rules,
             Block block,
             UtxoSource unspent,
             UtxoAccumulator accumulator,
-            Predicate<Hash> known) {
+            KnownPayments known) {
         this.rules = rules;
         this.transactions = block.transactions();
         this.unspent = new UtxoOverlay(unspent);
-        this.accumulator = accumulator;
         this.known = known;
+        KnownPayments.PartialSum summed = known.sumOf(block);
+        this.accumulator = accumulator.plus(summed.sum());
+        this.isSummed = summed.includes();
     }
 
     /** Validates transactions until they have {@code limit} inputs and outputs, and returns the violation, if any. */
@@ -45,10 +46,10 @@ final class BlockSpends {
         List<Transaction> slice = transactions.subList(next, endOfSlice(limit));
         unspent.findAhead(
                 slice.stream().flatMap(transaction -> transaction.spends().stream()).toList());
-        int before = changes.size();
+        List<UtxoChange> unsummed = new ArrayList<>();
         for (Transaction transaction : slice) {
             TransactionVerdict verdict =
-                    known.test(transaction.txid())
+                    known.isChecked(transaction.txid())
                             ? rules.checkFunds(transaction, unspent)
                             : rules.check(transaction, unspent);
             switch (verdict) {
@@ -62,12 +63,14 @@ final class BlockSpends {
                     List<UtxoChange> own = TransactionEffects.of(transaction, spent);
                     unspent.apply(own);
                     changes.addAll(own);
+                    if (!isSummed.test(next++)) {
+                        unsummed.addAll(own);
+                    }
                     fees = Math.addExact(fees, fee);
                 }
             }
         }
-        accumulator = accumulator.apply(changes.subList(before, changes.size()));
-        next += slice.size();
+        accumulator = accumulator.apply(unsummed);
         return Optional.empty();
     }
 
@@ -91,7 +94,7 @@ final class BlockSpends {
         return changes;
     }
 
-    /** Returns the accumulator after {@link #changes}. */
+    /** Returns the accumulator after {@link #changes}, once {@link #isComplete}. */
     UtxoAccumulator accumulator() {
         return accumulator;
     }

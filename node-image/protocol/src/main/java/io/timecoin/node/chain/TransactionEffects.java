@@ -21,6 +21,23 @@ public final class TransactionEffects {
     }
 
     /**
+     * Returns a transaction's changes, without validating it.
+     *
+     * @return empty if an input is missing
+     */
+    public static Optional<List<UtxoChange>> of(Transaction transaction, UtxoSource unspent) {
+        List<Utxo> spent = new ArrayList<>();
+        for (OutPoint outpoint : transaction.spends()) {
+            Optional<Utxo> utxo = unspent.find(outpoint);
+            if (utxo.isEmpty()) {
+                return Optional.empty();
+            }
+            spent.add(utxo.get());
+        }
+        return Optional.of(of(transaction, spent));
+    }
+
+    /**
      * Returns the changes of a whole block, without validating it.
      *
      * @return empty if an input is missing
@@ -29,17 +46,12 @@ public final class TransactionEffects {
         UtxoOverlay after = new UtxoOverlay(unspent);
         List<UtxoChange> changes = new ArrayList<>();
         for (Transaction transaction : block.transactions()) {
-            List<Utxo> spent = new ArrayList<>();
-            for (OutPoint outpoint : transaction.spends()) {
-                Optional<Utxo> utxo = after.find(outpoint);
-                if (utxo.isEmpty()) {
-                    return Optional.empty();
-                }
-                spent.add(utxo.get());
+            Optional<List<UtxoChange>> own = of(transaction, after);
+            if (own.isEmpty()) {
+                return Optional.empty();
             }
-            List<UtxoChange> own = of(transaction, spent);
-            after.apply(own);
-            changes.addAll(own);
+            after.apply(own.get());
+            changes.addAll(own.get());
         }
         return Optional.of(changes);
     }

@@ -131,6 +131,34 @@ class BlockRulesTest {
     }
 
     @Test
+    void aKnownSumReplacesTheChangesOfItsOwnTransactionsOnly() {
+        Signer alice = TestKeys.signer("alice");
+        Utxo coin = coin(alice, 10_000_000);
+        Transaction first = spend(alice, coin.outpoint(), 9_000_000);
+        Transaction second = spend(alice, new OutPoint(first.txid(), 0), 8_000_000);
+        Block block = blockOf(List.of(first, second), 2_000_000);
+        UtxoAccumulator ofSecond =
+                UtxoAccumulator.EMPTY.apply(TransactionEffects.of(second, Utxo.createdBy(first)));
+        KnownPayments known =
+                new KnownPayments() {
+                    @Override
+                    public boolean isChecked(Hash txid) {
+                        return true;
+                    }
+
+                    @Override
+                    public PartialSum sumOf(Block asked) {
+                        return new PartialSum(ofSecond, index -> index == 2);
+                    }
+                };
+        BlockRules.Check sliced =
+                RULES.begin(STATE, Membership.genesis(MEMBERS), block, only(coin), known);
+
+        assertThat(sliced.advance(2)).isEmpty();
+        assertThat(sliced.advance(2)).contains(check(STATE, block, only(coin)));
+    }
+
+    @Test
     void anOutputThatAnEarlierSliceHasSpentCannotBeSpentAgain() {
         Signer alice = TestKeys.signer("alice");
         Utxo coin = coin(alice, 10_000_000);

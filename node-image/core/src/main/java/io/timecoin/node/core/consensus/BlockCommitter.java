@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.KnownPayments;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
@@ -12,7 +13,6 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.VoterActivity;
-import io.timecoin.node.finality.Finality;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.Optional;
 record BlockCommitter(
         Genesis genesis,
         LocalChain chain,
-        Finality finality,
+        KnownPayments known,
         BlockBudget budget,
         MissedSlots missedSlots,
         VoterActivity activity,
@@ -39,7 +39,7 @@ record BlockCommitter(
         Block block = decided.block();
         budget.decided(
                 BlockBudget.bytes(block), decided.certificate().round(), sinceSlot(block.height()));
-        if (chain.check(block, finality::isChecked) instanceof BlockVerdict.Valid(_, var changes)
+        if (chain.check(block, known) instanceof BlockVerdict.Valid(_, var changes)
                 && changes.size() >= MIN_PREPARED_CHANGES) {
             step.add(new NodeAction.PrepareCommit(block, changes));
             return true;
@@ -53,7 +53,7 @@ record BlockCommitter(
      * @param byCertificate whether a peer's certificate decided it, so that only this node may be late
      */
     Optional<String> commit(CertifiedBlock block, boolean byCertificate) {
-        Optional<String> refusal = chain.commit(block, finality::isChecked);
+        Optional<String> refusal = chain.commit(block, known);
         if (refusal.isEmpty()) {
             CommitCertificate certificate = block.certificate();
             activity.signedHeight(certificate);

@@ -97,7 +97,7 @@ final class BlockValidator {
             Hash hash = block.hash();
             if (committed.contains(hash) || isComplete(waits.lacking())) {
                 Optional<Validity> validity =
-                        chain.verdict(block, finality.state()::isChecked, limit);
+                        chain.verdict(block, finality.state().contents(), limit);
                 if (validity.isEmpty()) {
                     // One block at a time: the chain keeps the progress of only one.
                     isPaused = true;

@@ -95,7 +95,7 @@ public final class ConsensusDriver {
                 new BlockCommitter(
                         settings.genesis(),
                         chain,
-                        finality.state(),
+                        finality.state().contents(),
                         budget,
                         missedSlots,
                         activity,

@@ -14,6 +14,7 @@ import io.timecoin.node.chain.BlockVerdict.Valid;
 import io.timecoin.node.chain.BlockVerdict.Violation;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.KnownPayments;
 import io.timecoin.node.chain.RecoveryMark;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TransactionEffects;
@@ -43,7 +44,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** This node's view of the chain. It holds the head and the voter set, and builds, validates and commits blocks. */
 public final class LocalChain implements BlockSource, RecoveryChain {
@@ -241,11 +241,10 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     /**
      * Starts or continues the validation of a proposed block on top of the head. Validating another block restarts it.
      *
-     * @param known whether the form, owners and signatures of the transaction with this txid were already checked
      * @param limit see {@link BlockRules.Check#advance}
      * @return empty if transactions are left for a later call
      */
-    public Optional<Validity> verdict(Block block, Predicate<Hash> known, int limit) {
+    public Optional<Validity> verdict(Block block, KnownPayments known, int limit) {
         return validation(block, known).advance(limit).map(LocalChain::validity);
     }
 
@@ -262,7 +261,7 @@ public final class LocalChain implements BlockSource, RecoveryChain {
      *
      * @return why the block cannot follow the head, or empty if it was committed
      */
-    public Optional<String> commit(CertifiedBlock certified, Predicate<Hash> known) {
+    public Optional<String> commit(CertifiedBlock certified, KnownPayments known) {
         if (!isTrusted(certified.block())) {
             return Optional.of("it is not the trusted block of its height");
         }
@@ -356,7 +355,7 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     /** A recovery block is exempt from the block rules: the accepted recovery record vouches for its hash. */
-    private BlockVerdict check(CertifiedBlock certified, Predicate<Hash> known) {
+    private BlockVerdict check(CertifiedBlock certified, KnownPayments known) {
         Block block = certified.block();
         if (certified.certificate().round() != RecoveryId.ROUND
                 || RecoveryMark.of(block).isEmpty()
@@ -368,11 +367,11 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     /** Completes the validation of a block on top of the head, or returns its verdict again. */
-    public BlockVerdict check(Block block, Predicate<Hash> known) {
+    public BlockVerdict check(Block block, KnownPayments known) {
         return validation(block, known).advance(Integer.MAX_VALUE).orElseThrow();
     }
 
-    private Validation validation(Block block, Predicate<Hash> known) {
+    private Validation validation(Block block, KnownPayments known) {
         if (validation.filter(last -> last.block.equals(block)).isEmpty()) {
             BlockRules blockRules = new BlockRules(genesis, transactionRules.under(rules()));
             validation =

@@ -270,7 +270,7 @@ public final class SyncDriver {
         Optional<String> refusal =
                 faultOfCertificate(block)
                         .or(() -> faultOfRecovery(block))
-                        .or(() -> chain.commit(block, finality.state()::isChecked));
+                        .or(() -> chain.commit(block, finality.state().contents()));
         if (refusal.isPresent()) {
             handleLocalFault(block, refusal.get());
         } else {

@@ -44,6 +44,7 @@ public final class PendingTransaction {
     private Instant sentAt;
     private Instant certificateSentAt;
     private Optional<FinalityCertificate> shown = Optional.empty();
+    private Optional<UtxoSums.Group> group = Optional.empty();
 
     public PendingTransaction(Transaction transaction, Hash txid, Instant arrivedAt) {
         this.transaction = transaction;
@@ -114,6 +115,15 @@ public final class PendingTransaction {
         state = valid.certified(new Proof(certificate.approvals().size(), now));
         approvals.clear();
         shown = Optional.empty();
+    }
+
+    /** Returns the group whose sum includes its UTXO changes. */
+    Optional<UtxoSums.Group> group() {
+        return group;
+    }
+
+    void join(UtxoSums.Group summed) {
+        group = Optional.of(summed);
     }
 
     /** Whether the store had its certificate of the current set when it entered the mempool. */

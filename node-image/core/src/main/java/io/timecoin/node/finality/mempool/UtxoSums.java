@@ -1,0 +1,87 @@
+package io.timecoin.node.finality.mempool;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.KnownPayments.PartialSum;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionEffects;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.chain.UtxoChange;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sums the UTXO changes of payments as they become final, which would otherwise be most of their block's validation.
+ *
+ * <p>A sum takes 2 kB, so consecutive payments share one. Leaders fill blocks in about the same order, so a block
+ * contains most groups whole. A txid determines its payment's changes, so a sum never becomes stale.
+ */
+public final class UtxoSums {
+    /** The changes that complete a group: under a millisecond of work. */
+    public static final int GROUP_CHANGES = 128;
+
+    /** Payments that share a sum. Only they refer to it, so it is freed with the last of them. */
+    static final class Group {
+        private final int payments;
+        private final UtxoAccumulator sum;
+
+        private Group(int payments, UtxoAccumulator sum) {
+            this.payments = payments;
+            this.sum = sum;
+        }
+    }
+
+    private final Mempool pool;
+    private final SpendableOutputs outputs;
+    private final List<PendingTransaction> ungrouped = new ArrayList<>();
+    private final List<UtxoChange> changes = new ArrayList<>();
+
+    public UtxoSums(Mempool pool, SpendableOutputs outputs) {
+        this.pool = pool;
+        this.outputs = outputs;
+    }
+
+    /** Adds a payment that has just been certified, unless an earlier voter set had certified it too. */
+    public void add(PendingTransaction certified) {
+        if (certified.group().isPresent() || ungrouped.contains(certified)) {
+            return;
+        }
+        TransactionEffects.of(certified.transaction(), outputs::available)
+                .ifPresent(own -> {
+                    ungrouped.add(certified);
+                    changes.addAll(own);
+                });
+        if (changes.size() >= GROUP_CHANGES) {
+            Group group = new Group(ungrouped.size(), UtxoAccumulator.EMPTY.apply(changes));
+            ungrouped.forEach(member -> member.join(group));
+            ungrouped.clear();
+            changes.clear();
+        }
+    }
+
+    /** Returns the sum of the groups that the block contains whole. */
+    public PartialSum sumOf(Block block) {
+        Map<Group, List<Integer>> positions = new LinkedHashMap<>();
+        List<Transaction> transactions = block.transactions();
+        for (int index = 1; index < transactions.size(); index++) {
+            Optional<Group> group =
+                    pool.find(transactions.get(index).txid()).flatMap(PendingTransaction::group);
+            if (group.isPresent()) {
+                positions.computeIfAbsent(group.get(), _ -> new ArrayList<>()).add(index);
+            }
+        }
+        UtxoAccumulator sum = UtxoAccumulator.EMPTY;
+        BitSet included = new BitSet();
+        for (Map.Entry<Group, List<Integer>> found : positions.entrySet()) {
+            // A repeated payment could stand in for a missing one, but it makes the block invalid.
+            if (found.getValue().size() == found.getKey().payments) {
+                sum = sum.plus(found.getKey().sum);
+                found.getValue().forEach(included::set);
+            }
+        }
+        return new PartialSum(sum, included::get);
+    }
+}
