@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The packaged application, as its image starts it. */
 @ExtendWith(ApiServer.class)
 @SharedSetUp
+@Order(1)
 class ApplicationIT {
     /** Not the shared server: this operator watches every namespace. */
     private ApiServer.Running server;

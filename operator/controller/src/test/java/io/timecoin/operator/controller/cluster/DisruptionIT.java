@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The network's PodDisruptionBudget limits evictions during a drain. */
 @ExtendWith(ApiServer.class)
+@Order(1)
 class DisruptionIT {
     @Test
     void anEvictionIsRefusedWhenItWouldTakeTheQuorum(ApiServer.Running server) {

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The operator reports a status without errors for any spec that the API server accepts. {@code -Dspecs=N} tries more seeds. */
 @ExtendWith(ApiServer.class)
+@Order(1)
 class GeneratedSpecsIT {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final int UNPROCESSABLE = 422;

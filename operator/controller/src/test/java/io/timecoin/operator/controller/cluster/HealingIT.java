@@ -40,6 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class HealingIT {
     @Nested
     @SharedSetUp

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code kubectl apply -k manifests/operator}, and the operator running with the RBAC permissions that it grants. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class InstallIT {
     private static final Path MANIFESTS = Path.of("../../manifests");
 

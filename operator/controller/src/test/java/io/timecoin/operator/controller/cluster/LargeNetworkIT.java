@@ -6,11 +6,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The packaged operator, with the heap of its image, and many masternodes. */
 @ExtendWith(ApiServer.class)
+@Order(1)
 class LargeNetworkIT {
     private static final int MASTERNODES = 25;
     private static final int RECONCILES = 5;

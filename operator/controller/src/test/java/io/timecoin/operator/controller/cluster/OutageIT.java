@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** An API server that is unavailable, slow, or has concurrent writers. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class OutageIT {
     private static final String NEXT = TestCluster.YAML.replace(":1.0.0", ":1.1.0");
 

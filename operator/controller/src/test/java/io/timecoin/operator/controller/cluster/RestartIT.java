@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** User actions that restart masternodes do so in waves, and restart only the affected ones. */
 @ExtendWith(ApiServer.class)
 @SharedSetUp
+@Order(1)
 class RestartIT {
     @AutoClose private TestCluster cluster;
 

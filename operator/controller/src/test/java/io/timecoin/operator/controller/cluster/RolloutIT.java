@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class RolloutIT {
     private static final String NEXT = TestCluster.YAML.replace(":1.0.0", ":1.1.0");
     private static final String MISSING =

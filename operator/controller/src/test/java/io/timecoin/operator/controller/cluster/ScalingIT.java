@@ -33,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Masternodes join and leave when a pool's {@code replicas} changes. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class ScalingIT {
     private static final String GOLD = "{name: gold, tier: Gold, replicas: 2}";
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A StatefulSet waits indefinitely for an unready Pod, even if a new revision should replace it. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class StuckPodIT {
     private static final String NEXT = TestCluster.YAML.replace(":1.0.0", ":1.1.0");
     private static final String MISSING =

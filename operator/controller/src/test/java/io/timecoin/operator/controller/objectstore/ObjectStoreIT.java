@@ -24,12 +24,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uploads to and downloads from a real MinIO, and inspects and damages the objects with rclone. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(1)
 class ObjectStoreIT {
     private static final Map<String, String> PROPERTIES =
             Map.of(
