@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A network loses its namespace, and the commands of the manual restore it from an object store. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(3)
+@Order(5)
 class DisasterRecoveryIT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String PAYEE = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";

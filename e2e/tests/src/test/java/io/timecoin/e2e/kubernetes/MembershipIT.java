@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(3)
+@Order(5)
 class MembershipIT {
     private static final String SERVICES =
             "  p2p: {service: {type: NodePort, perMasternode: true}}\n";

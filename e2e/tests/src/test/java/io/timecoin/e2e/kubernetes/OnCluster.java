@@ -5,16 +5,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Marks tests that need a real cluster, which they share with concurrent tests. They are skipped if no cluster is available. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)
-@ResourceLock(value = OnCluster.NODES, mode = ResourceAccessMode.READ)
+@ResourceLock(providers = ClusterExtension.class)
 @interface OnCluster {
-    /** A test that disrupts a node or the operator must hold this lock exclusively. */
+    /** A test that disrupts the shared cluster's node or operator must hold this lock exclusively. */
     String NODES = "nodes of the cluster";
 
     ClusterLayout value();

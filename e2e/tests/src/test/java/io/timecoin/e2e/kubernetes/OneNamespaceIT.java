@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
-@Order(4)
+@Order(3)
 class OneNamespaceIT {
     private final TestCluster cluster;
     private final TestNetwork network;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(3)
+@Order(5)
 class RolloutIT {
     private final TestCluster cluster;
     private final TestNetwork network;

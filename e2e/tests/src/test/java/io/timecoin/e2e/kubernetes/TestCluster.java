@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.e2e.SharedImages;
 import io.timecoin.timenet.kubernetes.Cluster;
 import io.timecoin.timenet.kubernetes.KindCluster;
@@ -68,6 +69,19 @@ final class TestCluster implements AutoCloseable {
     /** The value of {@code timenet --on}. */
     String option() {
         return cluster.option();
+    }
+
+    /** Returns a context in which {@code timenet --on} with {@link #option} reaches this cluster. */
+    CliContext context() {
+        CliContext shared = SharedImages.machine();
+        if (!(cluster instanceof KindCluster kind && kind.zones())) {
+            return shared;
+        }
+        CliContext own = shared.in(Path.of("target", ZONES_NAME).toAbsolutePath());
+        StateFiles.writeText(
+                own.directories().clusters().resolve(KindCluster.DEFAULT_NAME + ".kubeconfig"),
+                kubectl("config", "view", "--raw"));
+        return own;
     }
 
     void load(List<Path> archives) {

@@ -2,7 +2,6 @@ package io.timecoin.e2e.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
@@ -20,7 +19,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Reportable;
-import io.timecoin.e2e.SharedImages;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -56,19 +54,7 @@ final class TestNetwork implements Reportable {
         this.cluster = cluster;
         this.namespace = namespace;
         this.name = name;
-        createNamespace();
-    }
-
-    private void createNamespace() {
-        cluster.client()
-                .resource(
-                        new NamespaceBuilder()
-                                .withNewMetadata()
-                                .withName(namespace)
-                                .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
-                                .endMetadata()
-                                .build())
-                .serverSideApply();
+        new TestNamespace(cluster, namespace).create();
     }
 
     /** Another network in the same namespace. */
@@ -358,7 +344,7 @@ final class TestNetwork implements Reportable {
                         .getItems()) {
             String found = network.getMetadata().getName();
             Timenet.run(
-                    SharedImages.machine(),
+                    cluster.context(),
                     withOptions(
                             "report", directory.resolve(found + ".zip").toString(), "-n", found));
         }
@@ -366,12 +352,13 @@ final class TestNetwork implements Reportable {
 
     /** Deletes the namespace with everything in it, and creates an empty one of the same name. */
     void destroyNamespace() {
-        cluster.kubectl("delete", "namespace", namespace, "--timeout=8m");
-        createNamespace();
+        TestNamespace own = new TestNamespace(cluster, namespace);
+        own.destroy();
+        own.create();
     }
 
-    /** Deletes the namespace without waiting, so that the next test can start. */
+    /** See {@link TestNamespace#remove}. */
     void remove() {
-        cluster.kubectl("delete", "namespace", namespace, "--wait=false", "--ignore-not-found");
+        new TestNamespace(cluster, namespace).remove();
     }
 }

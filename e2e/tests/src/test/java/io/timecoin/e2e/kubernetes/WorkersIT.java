@@ -15,11 +15,13 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.SharedImages;
+import io.timecoin.e2e.Zip;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.timenet.kubernetes.ExternalProgram;
 import io.timecoin.wallet.OwnedKey;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,12 +34,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A network spread over workers in several zones. */
 @OnCluster(ClusterLayout.THREE_ZONES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(2)
+@Order(4)
 class WorkersIT {
     private static final int ZONES = 3;
     private static final ExternalProgram DOCKER =
@@ -82,6 +85,14 @@ class WorkersIT {
 
         assertThat(byZone).hasSize(ZONES);
         assertThat(byZone.values()).allMatch(masternodes -> masternodes <= 2);
+    }
+
+    @Test
+    @Order(1)
+    void aFailedTestWouldGetItsReport(@TempDir Path directory) {
+        network.report(directory);
+
+        assertThat(Zip.read(directory.resolve("testnet.zip"))).containsKey("summary.txt");
     }
 
     private String zone(Pod pod) {
