@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The {@code time-testnet} container and its Testcontainers module, with the examples of docs/testing.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
-@Order(5)
+@Order(7)
 class TestnetIT {
     private static final String IMAGE = "time-testnet:1.2.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");
@@ -112,7 +112,7 @@ class TestnetIT {
         Docker.load(release.archive("time-testnet"));
         try (TimeTestnetContainer released = new TimeTestnetContainer(image)) {
             released.start();
-            Node node = new Node(released.getRpcUrl().toString().replaceAll("/$", ""));
+            Node node = gateway(released);
             long height = node.height();
             String receiver = newAddress();
 
@@ -176,14 +176,19 @@ class TestnetIT {
             List<String> accounts = testnet.getAccounts();
             String receiver = newAddress();
             int paid = 0;
+            String restarted = "";
             for (String masternode : testnet.getMasternodes()) {
                 testnet.killMasternode(masternode);
+                assertThat(gateway(testnet).status().orElseThrow().name())
+                        .as("the node that serves, which must know all earlier payments")
+                        .isNotEqualTo(restarted);
                 for (int i = 0; i < 10; i++) {
                     testnet.pay(accounts.get(5), receiver, BigDecimal.ONE);
                     assertThat(testnet.getBalance(receiver))
                             .isEqualByComparingTo(BigDecimal.valueOf(++paid));
                 }
                 testnet.startMasternode(masternode);
+                restarted = masternode;
             }
             assertThat(paid).isEqualTo(40);
         }
@@ -248,6 +253,10 @@ class TestnetIT {
         private InspectContainerResponse.ContainerState state() {
             return testnet.getCurrentContainerInfo().getState();
         }
+    }
+
+    private static Node gateway(TimeTestnetContainer testnet) {
+        return new Node(testnet.getRpcUrl().toString().replaceAll("/$", ""));
     }
 
     private static int status(URI server, String path) {

@@ -25,6 +25,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -192,11 +194,15 @@ final class Testnet {
                 ready ? "" : status.readiness().reason());
     }
 
-    /** The RPC address that clients are sent to: a ready node if there is one, else any that runs. */
+    /**
+     * The RPC address that clients are sent to: a ready node if there is one, else any that runs. Nodes that have run
+     * longer come first, because one that has just started may lack final payments, and would offer their coins again.
+     */
     Optional<URI> rpc() {
         List<NodeFolder> up =
                 network().folder().nodes().stream()
                         .filter(node -> node.running().isPresent())
+                        .sorted(Comparator.comparing(Testnet::startOf))
                         .toList();
         Optional<NodeFolder> current =
                 up.stream().filter(node -> serving.equals(Optional.of(node.name()))).findFirst();
@@ -206,6 +212,10 @@ final class Testnet {
                         .findFirst();
         chosen.ifPresent(node -> serving = Optional.of(node.name()));
         return chosen.or(() -> current).or(() -> up.stream().findFirst()).map(this::rpc);
+    }
+
+    private static Instant startOf(NodeFolder node) {
+        return node.running().flatMap(process -> process.info().startInstant()).orElse(Instant.MAX);
     }
 
     private URI rpc(NodeFolder node) {
