@@ -14,6 +14,7 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +54,17 @@ public final class CommitWriter {
 
     private static void putOutputs(RowWriter writes, Block block, List<UtxoChange> changes) {
         List<Utxo> spent = new ArrayList<>();
+        List<OutputRow> rows = new ArrayList<>(changes.size());
         for (UtxoChange change : changes) {
-            putOutput(writes, change);
+            rows.add(new OutputRow(change));
             if (change instanceof UtxoChange.Spent(Utxo utxo)) {
                 spent.add(utxo);
             }
         }
+        // RocksDB inserts sorted keys faster. The sort is stable, so a spend still follows its
+        // output.
+        rows.sort(Comparator.comparing(OutputRow::key));
+        rows.forEach(row -> row.writeTo(writes));
         if (!spent.isEmpty()) {
             writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
         }
@@ -104,17 +110,22 @@ public final class CommitWriter {
     public static void create(RowWriter writes, List<Utxo> outputs) {
         for (Utxo output : outputs) {
             UtxoChange change = new UtxoChange.Created(output);
-            putOutput(writes, change);
+            new OutputRow(change).writeTo(writes);
             putOwner(writes, change);
         }
     }
 
-    private static void putOutput(RowWriter writes, UtxoChange change) {
-        Bytes outpoint = Bincode.encode(change.utxo().outpoint());
-        switch (change) {
-            case UtxoChange.Created(Utxo utxo) ->
-                    writes.put(Column.UTXOS, outpoint, Bincode.encode(utxo));
-            case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, outpoint);
+    private record OutputRow(Bytes key, UtxoChange change) {
+        OutputRow(UtxoChange change) {
+            this(Bincode.encode(change.utxo().outpoint()), change);
+        }
+
+        void writeTo(RowWriter writes) {
+            switch (change) {
+                case UtxoChange.Created(Utxo utxo) ->
+                        writes.put(Column.UTXOS, key, Bincode.encode(utxo));
+                case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, key);
+            }
         }
     }
 
