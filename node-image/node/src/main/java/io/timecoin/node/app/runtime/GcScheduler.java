@@ -20,11 +20,17 @@ final class GcScheduler {
     /** Heap growth in bytes that triggers a GC on an idle node, where the pause delays nothing. */
     static final long IDLE_THRESHOLD = 6L << 20;
 
-    /** The longest delay of a GC after a block: fifty pauses long, so that those of different nodes rarely overlap. */
-    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+    /** A GC waits this long after a block: while the block is indexed, the pause would last twice as long. */
+    private static final Duration INDEXING = Duration.ofSeconds(5);
 
-    /** The delay is also less than the block interval divided by this. */
-    private static final int INTERVAL_DIVISOR = 3;
+    /** That wait is at most the block interval divided by this; short intervals have small blocks. */
+    private static final int INDEXING_DIVISOR = 10;
+
+    /** The longest further delay: fifty pauses long, so that those of different nodes rarely overlap. */
+    private static final Duration MAX_JITTER = Duration.ofSeconds(10);
+
+    /** That delay is also less than the block interval divided by this. */
+    private static final int JITTER_DIVISOR = 3;
 
     /** Heap bytes above which payments accept a pause: with its default heap full, a node would use over 300 MB. */
     private final long nearlyFull;
@@ -67,8 +73,9 @@ final class GcScheduler {
 
     /** Returns a random delay that ends well before the next block's votes. */
     static Duration randomDelay(Duration blockInterval) {
-        long bound = Math.min(MAX_DELAY.toNanos(), blockInterval.toNanos() / INTERVAL_DIVISOR);
-        return Duration.ofNanos(ThreadLocalRandom.current().nextLong(bound));
+        long indexing = Math.min(INDEXING.toNanos(), blockInterval.toNanos() / INDEXING_DIVISOR);
+        long jitter = Math.min(MAX_JITTER.toNanos(), blockInterval.toNanos() / JITTER_DIVISOR);
+        return Duration.ofNanos(indexing + ThreadLocalRandom.current().nextLong(jitter));
     }
 
     /** Considers a GC after a block, when the live set is smallest and no vote is due. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import java.time.Duration;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 class GcSchedulerTest {
@@ -70,6 +71,14 @@ class GcSchedulerTest {
         gcScheduler.onPaymentActivity();
         gcScheduler.onPaymentActivity();
         assertThat(collections).isOne();
+    }
+
+    @RepeatedTest(20)
+    void theDelayFollowsTheIndexingAndEndsInTheFirstHalfOfTheInterval() {
+        assertThat(GcScheduler.randomDelay(Duration.ofMinutes(10)))
+                .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(15));
+        assertThat(GcScheduler.randomDelay(Duration.ofSeconds(2)))
+                .isBetween(Duration.ofMillis(200), Duration.ofSeconds(1));
     }
 
     @Test
