@@ -164,7 +164,7 @@ public final class NodeCore {
         shutdown = new ShutdownDriver(settings, chain, peers, readiness, activity, step);
         proposals =
                 new CompactProposalBuffer(
-                        finality.state().contents()::pending, finality::requestProposed, step);
+                        finality.state().contents()::unconfirmed, finality::requestProposed, step);
         chainMessages =
                 new BlockMessageRouter(
                         chain,

@@ -13,6 +13,7 @@ import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.UtxoSums;
+import io.timecoin.node.step.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class MempoolView implements KnownPayments {
         return certified
                 .state()
                 .proof()
-                .filter(proof -> !proof.since().plus(INCLUDE_AFTER).isAfter(time))
+                .filter(proof -> !Cooldown.isRunning(proof.since(), INCLUDE_AFTER, time))
                 .isPresent();
     }
 
@@ -103,6 +104,13 @@ public final class MempoolView implements KnownPayments {
     @Override
     public PartialSum sumOf(Block block) {
         return sums.sumOf(block);
+    }
+
+    /** Returns a mempool transaction that no block contains. */
+    public Optional<Transaction> unconfirmed(Hash txid) {
+        return pool.find(txid)
+                .filter(PendingTransaction::isUnconfirmed)
+                .map(PendingTransaction::transaction);
     }
 
     /** Returns the status of a mempool transaction. */

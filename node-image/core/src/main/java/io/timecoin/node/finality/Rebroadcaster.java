@@ -8,6 +8,7 @@ import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,14 +130,13 @@ final class Rebroadcaster {
     }
 
     private boolean isDue(Instant last) {
-        return !last.plus(RESEND_AFTER).isAfter(step.now());
+        return !Cooldown.isRunning(last, RESEND_AFTER, step.now());
     }
 
     private List<PendingTransaction> leastRecentlySent(
             Collection<PendingTransaction> among, int limit) {
-        Instant latest = step.now().minus(RESEND_AFTER);
         return among.stream()
-                .filter(pending -> !pending.sentAt().isAfter(latest))
+                .filter(pending -> isDue(pending.sentAt()))
                 .sorted(Comparator.comparing(PendingTransaction::sentAt))
                 .limit(limit)
                 .toList();

@@ -1,6 +1,7 @@
 package io.timecoin.node.peers;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.step.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class DialWindow {
 
     private record Dial(Instant since, boolean connected) {
         boolean isYoungerThan(Duration age, Instant now) {
-            return !now.isBefore(since) && now.isBefore(since.plus(age));
+            return Cooldown.isRunning(since, age, now);
         }
     }
 
@@ -64,7 +65,7 @@ final class DialWindow {
     }
 
     boolean isCongested(Instant now) {
-        return !now.isBefore(lastSlow) && now.isBefore(lastSlow.plus(CONGESTED_FOR));
+        return Cooldown.isRunning(lastSlow, CONGESTED_FOR, now);
     }
 
     /** Leaves the window size unchanged: a failure does not indicate load, as the peer may be down or frozen. */

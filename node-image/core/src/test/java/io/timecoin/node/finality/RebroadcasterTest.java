@@ -9,6 +9,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,21 @@ class RebroadcasterTest {
         }
 
         assertThat(shown).containsAll(payments);
+    }
+
+    @Test
+    void aClockThatIsSetBackDelaysNeitherRebroadcastsNorBlocks() {
+        List<Transaction> payments = world.payments(2);
+        now = now.plus(Duration.ofHours(1));
+        certify(payments.getFirst());
+        step(new FinalityEvent.Submitted(2, payments.getLast()));
+
+        now = now.minus(Duration.ofHours(1));
+
+        assertThat(step(new FinalityEvent.TimerFired(FinalityTimer.RESEND)))
+                .contains(new FinalityEffect.Relay(payments.getLast()));
+        assertThat(world.finality.contents().selectForBlock(now, 1, true).transactions())
+                .containsExactly(payments.getFirst());
     }
 
     private void certify(Transaction payment) {

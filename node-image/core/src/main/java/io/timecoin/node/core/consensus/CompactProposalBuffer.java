@@ -1,10 +1,11 @@
 package io.timecoin.node.core.consensus;
 
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
@@ -33,7 +34,7 @@ public final class CompactProposalBuffer {
     /** A proposal and its missing txids, of which only the first is rechecked after each event. */
     private record Waiting(CompactProposal proposal, Deque<Hash> lacking) {}
 
-    private final Function<Hash, Optional<PendingView>> mempool;
+    private final Function<Hash, Optional<Transaction>> mempool;
     private final Consumer<List<Hash>> fetch;
     private final Step<NodeEffect> step;
 
@@ -42,7 +43,7 @@ public final class CompactProposalBuffer {
 
     /** Creates a buffer; each call of {@code fetch} requests transactions in place of the previous ones. */
     public CompactProposalBuffer(
-            Function<Hash, Optional<PendingView>> mempool,
+            Function<Hash, Optional<Transaction>> mempool,
             Consumer<List<Hash>> fetch,
             Step<NodeEffect> step) {
         this.mempool = mempool;
@@ -92,10 +93,10 @@ public final class CompactProposalBuffer {
 
     /** Returns empty if a payment has left the mempool meanwhile; the leader resends its proposal. */
     private Optional<Rebuilt> rebuild(ConnectionId from, CompactProposal proposal) {
-        List<PendingView> payments =
+        List<Transaction> payments =
                 proposal.txids().stream().flatMap(txid -> mempool.apply(txid).stream()).toList();
         // A short message that repeats the txid of a large payment would expand to gigabytes.
-        long bytes = payments.stream().mapToLong(PendingView::bytes).sum();
+        long bytes = payments.stream().mapToLong(Bincode::size).sum();
         if (bytes > BlockRules.MAX_BLOCK_BYTES) {
             step.add(
                     new NodeReport.MessageRefused(
@@ -105,11 +106,7 @@ public final class CompactProposalBuffer {
             return Optional.empty();
         }
         return payments.size() == proposal.txids().size()
-                ? Optional.of(
-                        new Rebuilt(
-                                from,
-                                proposal.expand(
-                                        payments.stream().map(PendingView::transaction).toList())))
+                ? Optional.of(new Rebuilt(from, proposal.expand(payments)))
                 : Optional.empty();
     }
 

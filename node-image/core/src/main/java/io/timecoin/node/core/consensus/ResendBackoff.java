@@ -11,6 +11,7 @@ import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,9 +104,8 @@ final class ResendBackoff {
         return true;
     }
 
-    /** A clock that was set back ends the wait. */
     private boolean isWithin(Duration wait, Sent last) {
-        return !step.now().isBefore(last.at()) && step.now().isBefore(last.at().plus(wait));
+        return Cooldown.isRunning(last.at(), wait, step.now());
     }
 
     private static Duration backoff(Sent last, int peers) {

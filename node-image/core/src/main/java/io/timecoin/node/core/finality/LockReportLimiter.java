@@ -2,6 +2,7 @@ package io.timecoin.node.core.finality;
 
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class LockReportLimiter {
 
     private record Window(Instant start, int answers) {
         boolean contains(Instant now) {
-            return !now.isBefore(start) && now.isBefore(start.plus(WINDOW));
+            return Cooldown.isRunning(start, WINDOW, now);
         }
     }
 

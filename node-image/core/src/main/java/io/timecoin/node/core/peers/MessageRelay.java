@@ -9,6 +9,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.MasternodeMessage;
@@ -73,7 +74,7 @@ public final class MessageRelay {
 
     private Instant turnBegan = Instant.MIN;
     private long turn;
-    private Instant nextPoll = Instant.MIN;
+    private Instant lastPoll = Instant.MIN;
     private int skippedPolls;
 
     public MessageRelay(PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
@@ -134,18 +135,18 @@ public final class MessageRelay {
 
     private boolean isDue(Signature signature, Duration repetition) {
         Instant last = passed.remove(signature);
-        boolean isDue = last == null || !step.now().isBefore(last.plus(repetition));
+        boolean isDue = last == null || !Cooldown.isRunning(last, repetition, step.now());
         passed.put(signature, isDue ? step.now() : last);
         return isDue;
     }
 
     /** Periodically checks which voters are not connected, and subscribes to their messages. */
     public void recheck() {
-        if (step.now().isBefore(nextPoll)) {
+        if (Cooldown.isRunning(lastPoll, POLL_INTERVAL, step.now())) {
             return;
         }
-        boolean isFirst = nextPoll.equals(Instant.MIN);
-        nextPoll = step.now().plus(POLL_INTERVAL);
+        boolean isFirst = lastPoll.equals(Instant.MIN);
+        lastPoll = step.now();
         skippedPolls++;
         if (!isFirst && (!peers.isDialling(step.now()) || skippedPolls >= POLLS_WHILE_DIALLING)) {
             skippedPolls = 0;

@@ -6,16 +6,15 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class CompactProposalBufferTest {
     private static final ConnectionId LEADER = new ConnectionId(1);
 
-    private final Map<Hash, PendingView> mempool = new HashMap<>();
+    private final Map<Hash, Transaction> mempool = new HashMap<>();
     private final Step<NodeEffect> step = new Step<>();
     private List<Hash> fetched = List.of();
     private final CompactProposalBuffer proposals =
@@ -39,13 +38,13 @@ class CompactProposalBufferTest {
     @Test
     void aProposalWaitsForThePaymentsThatAreFetchedAndIsThenTheWholeOne() {
         BlockProposal whole = proposal(List.of(held, lacked));
-        hold(held, 230);
+        hold(held);
 
         proposals.add(LEADER, CompactProposal.of(whole));
 
         assertThat(proposals.takeComplete(6)).isEmpty();
         assertThat(fetched).containsExactly(lacked.txid());
-        hold(lacked, 230);
+        hold(lacked);
         assertThat(proposals.takeComplete(6))
                 .containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
         assertThat(fetched).isEmpty();
@@ -61,18 +60,18 @@ class CompactProposalBufferTest {
 
     @Test
     void txidsThatExpandBeyondABlockAreRefused() {
-        hold(held, TransactionRules.MAX_BYTES);
+        TxOutput filler = new TxOutput(1, Bytes.of(new byte[TransactionRules.MAX_BYTES]));
+        Transaction large = new Transaction(1, List.of(), List.of(filler), 0, 0);
+        hold(large);
 
-        proposals.add(LEADER, CompactProposal.of(proposal(Collections.nCopies(5, held))));
+        proposals.add(LEADER, CompactProposal.of(proposal(Collections.nCopies(5, large))));
 
         assertThat(proposals.takeComplete(6)).isEmpty();
         assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
     }
 
-    private void hold(Transaction payment, long bytes) {
-        mempool.put(
-                payment.txid(),
-                new PendingView(payment.txid(), payment, bytes, 0, Instant.EPOCH, 3, 4, true));
+    private void hold(Transaction payment) {
+        mempool.put(payment.txid(), payment);
     }
 
     private static Transaction transaction(long timestamp) {
