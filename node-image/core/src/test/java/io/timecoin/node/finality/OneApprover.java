@@ -58,6 +58,7 @@ final class OneApprover {
     final Finality finality = restarted();
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
     private RuleSet inForce = RuleSet.FIRST;
+    private Duration untilNextSlot = Duration.ofMinutes(10);
 
     OneApprover() {
         createCoin();
@@ -105,6 +106,10 @@ final class OneApprover {
 
     UtxoSource unspent() {
         return outpoint -> Optional.ofNullable(unspent.get(outpoint));
+    }
+
+    void nextSlotIn(Duration time) {
+        untilNextSlot = time;
     }
 
     void activate(RuleSet next) {
@@ -279,6 +284,11 @@ final class OneApprover {
         @Override
         public RuleSet rules() {
             return inForce;
+        }
+
+        @Override
+        public Duration untilNextSlot() {
+            return untilNextSlot;
         }
 
         @Override

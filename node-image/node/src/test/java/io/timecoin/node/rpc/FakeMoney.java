@@ -36,6 +36,7 @@ import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -261,6 +262,11 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     @Override
     public RuleSet rules() {
         return RuleSet.FIRST;
+    }
+
+    @Override
+    public Duration untilNextSlot() {
+        return Duration.ofMinutes(10);
     }
 
     @Override
