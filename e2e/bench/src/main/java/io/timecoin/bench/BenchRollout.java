@@ -72,13 +72,7 @@ final class BenchRollout extends Benchmark {
     private CliContext contextFor(BenchSandbox sandbox) {
         return switch (on.kind()) {
             case LOCAL -> sandbox.context();
-            case KIND, CURRENT, SOURCE ->
-                    new CliContext(
-                            context.directories(),
-                            context.java(),
-                            context.checkout(),
-                            context.clock(),
-                            sandbox.context().terminal());
+            case KIND, CURRENT, SOURCE -> context.with(sandbox.context().terminal());
         };
     }
 }

@@ -2,6 +2,8 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.cli.context.ProgramFiles;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.release.Release;
 import io.timecoin.timecli.TimeCli;
 import io.timecoin.timenet.image.AotCache;
@@ -10,6 +12,7 @@ import io.timecoin.timenet.image.NativeCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +37,18 @@ final class Launcher {
         return command(program, AotCache.reading(cache), List.of("-Dtimenet.cache=" + cache));
     }
 
+    /** The files of {@code timenet}, from which a command in this JVM starts a supervisor. */
+    static ProgramFiles timenetFiles() {
+        return new ProgramFiles(
+                timenetJars(), Optional.of(ClassCache.FILE), HOME.resolve(Distribution.NATIVES));
+    }
+
+    /** In a fixed order, on which the AOT cache and the supervisor's build ID depend. */
+    private static List<Path> timenetJars() {
+        Path lib = HOME.resolve("operator/timenet/target/lib");
+        return StateFiles.names(lib).stream().sorted().map(lib::resolve).toList();
+    }
+
     private static List<String> command(
             Class<?> program, List<String> cacheFlags, List<String> properties) {
         List<String> command =
@@ -56,24 +71,26 @@ final class Launcher {
     }
 
     private static String classPath(Class<?> program) {
-        String timenet = "operator/timenet/target/lib/*";
-        Stream<String> parts;
+
+        Stream<Path> parts;
         if (program == TimeCli.class) {
-            parts = Stream.of("node-image/time-cli/target/lib/*");
+            parts = Stream.of(HOME.resolve("node-image/time-cli/target/lib/*"));
         } else if (program == Release.class) {
             parts =
-                    Stream.of(
-                            timenet,
-                            "e2e/bench/target/time-bench.jar",
-                            "e2e/simulator/target/time-simulator.jar",
-                            "node-image/node/target/time-node.jar",
-                            "node-image/node/target/lib/*",
-                            "operator/release/target/time-release.jar",
-                            "operator/release/target/lib/*");
+                    Stream.concat(
+                            timenetJars().stream(),
+                            Stream.of(
+                                            "e2e/bench/target/time-bench.jar",
+                                            "e2e/simulator/target/time-simulator.jar",
+                                            "node-image/node/target/time-node.jar",
+                                            "node-image/node/target/lib/*",
+                                            "operator/release/target/time-release.jar",
+                                            "operator/release/target/lib/*")
+                                    .map(HOME::resolve));
         } else {
-            parts = Stream.of(timenet);
+            parts = timenetJars().stream();
         }
-        return parts.map(part -> HOME + "/" + part).collect(Collectors.joining(":"));
+        return parts.map(Path::toString).collect(Collectors.joining(":"));
     }
 
     private static Path trainTimeCli() {

@@ -47,7 +47,7 @@ abstract class RecoveryScenarios {
         String id = spec.acceptedRecoveries().getFirst();
         assertThat(recovered).contains("produces blocks", id);
         assertThat(requireNonNull(spec.recovery()).lost()).containsExactly("bronze-0", "free-0");
-        assertThat(timenet.cli("get-block-hash", head.path("height").asText()).succeeded().output())
+        assertThat(timenet.cli("get-block-hash", head.path("height").asText()))
                 .contains(head.path("headHash").asText());
         assertThat(
                         JoinLine.parse(gold.get("/status").orElseThrow().path("join").asText())

@@ -110,7 +110,7 @@ class ReleasedNetworkIT {
         JsonNode held = json("wallet", "balance", passphrase);
         assertThat(held.path("balance").decimalValue()).isEqualByComparingTo(stored.balance());
         assertThat(held.path("coins").intValue()).isEqualTo(stored.coins());
-        String own = timenet.cli("wallet", "new-address", passphrase).succeeded().output().strip();
+        String own = timenet.cli("wallet", "new-address", passphrase);
 
         JsonNode sent = json("send", own, "400", passphrase);
 
@@ -124,6 +124,6 @@ class ReleasedNetworkIT {
     private JsonNode json(String... command) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--output=json");
-        return JSON.readTree(timenet.cli(arguments.toArray(String[]::new)).succeeded().output());
+        return JSON.readTree(timenet.cli(arguments.toArray(String[]::new)));
     }
 }

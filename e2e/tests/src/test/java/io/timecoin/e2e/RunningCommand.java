@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** A child process. Its output goes to a file: a blocked read of a pipe could be neither timed out nor interrupted. */
 public final class RunningCommand implements AutoCloseable {
     /** Far more than any command takes on a busy machine. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration THREAD_DUMP_TIMEOUT = Duration.ofMinutes(1);
 

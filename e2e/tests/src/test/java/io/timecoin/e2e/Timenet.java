@@ -1,10 +1,7 @@
 package io.timecoin.e2e;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.Terminal;
-import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
@@ -12,9 +9,7 @@ import io.timecoin.release.Release;
 import io.timecoin.timecli.TimeCli;
 import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.state.NetworkFolder;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +17,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,9 +122,13 @@ public final class Timenet implements Reportable {
         Files.writeString(stateFolder().resolve("ports.json"), "{\"base\": " + portBase() + "}");
     }
 
-    /** Runs a command and waits for it to exit. */
+    /** Runs a command and waits for its end. It gets a process of its own only on a simulated machine. */
     public CommandResult run(String... arguments) {
-        return start(arguments).finish();
+        return prefix.isEmpty() ? inProcess().run(arguments) : start(arguments).finish();
+    }
+
+    private InProcessCommand inProcess() {
+        return new InProcessCommand(io.timecoin.timenet.Timenet::run, directories());
     }
 
     /** Runs another program with this test's directories, and waits for it to exit. */
@@ -166,12 +164,12 @@ public final class Timenet implements Reportable {
         return start(Release.class, arguments).finish();
     }
 
-    /** Runs a {@code time-cli} command and waits for it to exit. */
-    CommandResult cli(String... arguments) {
-        return start(TimeCli.class, arguments).finish();
+    /** Returns the standard output of a {@code time-cli} command, which must succeed. */
+    String cli(String... arguments) {
+        return new InProcessCommand(TimeCli::run, directories()).output(arguments);
     }
 
-    /** Starts a command and does not wait for it. */
+    /** Starts a command as a process, and does not wait for it. */
     public RunningCommand start(String... arguments) {
         return start(io.timecoin.timenet.Timenet.class, arguments);
     }
@@ -218,18 +216,9 @@ public final class Timenet implements Reportable {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** The whole TimeNetwork as {@code timenet status -o json} prints it. Tests poll this, so it runs in their JVM. */
+    /** The whole TimeNetwork as {@code timenet status -o json} prints it. */
     TimeNetwork status() {
-        ByteArrayOutputStream json = new ByteArrayOutputStream();
-        CliContext context =
-                new CliContext(
-                        directories(),
-                        Path.of(Launcher.JAVA),
-                        Optional.of(Launcher.HOME),
-                        Clock.systemUTC(),
-                        new Terminal(new PrintStream(json, true, UTF_8), System.err, false));
-        io.timecoin.timenet.Timenet.run(context, "status", "-o", "json");
-        return TimeNetworkCodec.parse(json.toString(UTF_8));
+        return TimeNetworkCodec.parse(inProcess().output("status", "-o", "json"));
     }
 
     /** A path in the test's directory. */

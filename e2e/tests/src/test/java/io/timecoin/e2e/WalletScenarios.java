@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +38,7 @@ abstract class WalletScenarios {
                         .group(1);
         String address =
                 shell("./time-cli wallet create > /dev/null && ./time-cli wallet new-address");
-        shell("./timenet faucet " + address + " 100");
+        faucet(address, "100");
         Eventually.await(
                 "the deposit",
                 () -> shell(shop + "credit_deposits && cat deposits").endsWith(address + " 100"));
@@ -48,9 +49,9 @@ abstract class WalletScenarios {
         assertThat(shell(shop + "rm paid && pay_withdrawals && cat paid"))
                 .isEqualTo(paid)
                 .startsWith("w-1 ");
-        assertThat(shell("./time-cli get-balance " + CUSTOMER)).startsWith("12.5");
+        assertThat(timenet.cli("get-balance", CUSTOMER)).startsWith("12.5");
 
-        shell("./timenet faucet " + address + " 7");
+        faucet(address, "7");
         Eventually.await(
                 "the second deposit",
                 () -> shell(shop + "credit_deposits && cat deposits").endsWith(address + " 7"));
@@ -59,44 +60,46 @@ abstract class WalletScenarios {
 
     @Test
     void anOwnerChangesAMasternodeAndGetsTheCollateralBackWithoutItsKey() throws IOException {
-        String cli = "TIME_WALLET=owner ./time-cli ";
+
         Path key =
                 Files.writeString(
                         timenet.file("key.pem"),
                         PrivateKeyText.format(Bytes.fromHex("07".repeat(32))));
-        String join = cli + "masternode join --name mine --key " + key + " --tier ";
-        shell("./timenet faucet $(" + cli + "wallet create) 5000");
+        String join = "masternode join --name mine --key " + key + " --tier ";
+        Files.writeString(timenet.file("passphrase"), "of a test");
+        faucet(owner("wallet create"), "5000");
         Eventually.await(
                 "free change and standbys",
-                () -> json("./time-cli get-rules").path("inForce").asInt() >= 3);
+                () -> json(timenet.cli("get-rules", "-o", "json")).path("inForce").asInt() >= 3);
 
-        assertThat(json(join + "Free").path("fee").decimalValue()).isEqualByComparingTo("0.001");
-        CommandResult again = timenet.shell(join + "Free");
+        assertThat(json(owner(join + "Free -o json")).path("fee").decimalValue())
+                .isEqualByComparingTo("0.001");
+        CommandResult again =
+                timenet.shell(
+                        "TIME_WALLET=%s ./time-cli %sFree".formatted(timenet.file("owner"), join));
         assertThat(again.exitCode()).as(again.output()).isEqualTo(2);
 
-        shell(join + "Bronze");
+        owner(join + "Bronze");
         Eventually.await(
                 "the new tier",
-                () -> shell("./time-cli masternode-list").matches("(?s).*mine +1000 .*"));
-        assertThat(json(cli + "wallet balance").path("locked").decimalValue())
+                () -> timenet.cli("masternode-list").matches("(?s).*mine +1000 .*"));
+        assertThat(json(owner("wallet balance -o json")).path("locked").decimalValue())
                 .isEqualByComparingTo("1000");
 
         Files.delete(key);
-        shell(cli + "masternode leave --name mine");
-        assertThat(json(cli + "wallet balance").path("spendable").decimalValue())
+        owner("masternode leave --name mine");
+        assertThat(json(owner("wallet balance -o json")).path("spendable").decimalValue())
                 .isEqualByComparingTo("4999.997");
         Eventually.await(
-                "the masternode to leave",
-                () -> !shell("./time-cli masternode-list").contains("mine"));
+                "the masternode to leave", () -> !timenet.cli("masternode-list").contains("mine"));
     }
 
     @Test
     void aGuestLeavesTheChainAndKeepsTheKeyOfItsCollateral(@TempDir Path own) {
         Timenet guest = new Timenet(own);
         try {
-            String joined =
-                    guest.join(shell("./time-cli get-join-line"), "Bronze").succeeded().output();
-            shell("./timenet faucet " + find("TIME0\\w+", joined) + " 1001");
+            String joined = guest.join(timenet.cli("get-join-line"), "Bronze").succeeded().output();
+            faucet(find("TIME0\\w+", joined), "1001");
             Eventually.await("the guest's registration", () -> bronzeMasternodes() == 2);
 
             Eventually.await(
@@ -114,7 +117,7 @@ abstract class WalletScenarios {
             String cli = "TIME_WALLET=guest ./time-cli ";
             shell(cli + "wallet create");
             shell(cli + "wallet import " + find("(?<=kept in )[^;]+", left) + "/funding.pem");
-            assertThat(json(cli + "wallet balance").path("spendable").doubleValue())
+            assertThat(json(shell(cli + "wallet balance -o json")).path("spendable").doubleValue())
                     .isGreaterThan(1000);
         } finally {
             guest.down();
@@ -123,7 +126,7 @@ abstract class WalletScenarios {
 
     /** Both owners have a masternode named bronze-0. */
     private long bronzeMasternodes() {
-        return shell("./time-cli masternode-list")
+        return timenet.cli("masternode-list")
                 .lines()
                 .filter(line -> line.contains("bronze-0"))
                 .count();
@@ -146,9 +149,24 @@ abstract class WalletScenarios {
                 .strip();
     }
 
-    private JsonNode json(String command) {
+    private void faucet(String address, String amount) {
+        timenet.run("faucet", address, amount).succeeded();
+    }
+
+    /** Runs {@code time-cli} with the wallet of a masternode's owner. */
+    private String owner(String arguments) {
+        return timenet.cli(
+                Stream.concat(
+                                Stream.of(arguments.split(" ")),
+                                Stream.of(
+                                        "--wallet=" + timenet.file("owner"),
+                                        "--passphrase-file=" + timenet.file("passphrase")))
+                        .toArray(String[]::new));
+    }
+
+    private static JsonNode json(String text) {
         try {
-            return JSON.readTree(shell(command + " -o json"));
+            return JSON.readTree(text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

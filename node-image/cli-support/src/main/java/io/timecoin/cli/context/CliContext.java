@@ -17,7 +17,18 @@ public record CliContext(
         Path java,
         Optional<Path> checkout,
         Clock clock,
-        Terminal terminal) {
+        Terminal terminal,
+        ProgramFiles program) {
+    /** Creates a context for the program of this process. */
+    public CliContext(
+            Directories directories,
+            Path java,
+            Optional<Path> checkout,
+            Clock clock,
+            Terminal terminal) {
+        this(directories, java, checkout, clock, terminal, ProgramFiles.ofProcess());
+    }
+
     /** Creates the context from this process's environment and the launcher's system properties. */
     public static CliContext ofProcess() {
         Terminal terminal = Terminal.ofProcess();
@@ -39,7 +50,13 @@ public record CliContext(
                 java,
                 checkout,
                 clock,
-                new Terminal(terminal.err(), terminal.err(), false));
+                new Terminal(terminal.err(), terminal.err(), false),
+                program);
+    }
+
+    /** Returns this context with other standard streams. */
+    public CliContext with(Terminal other) {
+        return new CliContext(directories, java, checkout, clock, other, program);
     }
 
     /**

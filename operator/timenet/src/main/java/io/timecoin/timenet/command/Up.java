@@ -148,13 +148,7 @@ final class Up implements Callable<Integer> {
         PrintStream err = context.terminal().err();
         return switch (format) {
             case TEXT -> context;
-            case JSON ->
-                    new CliContext(
-                            context.directories(),
-                            context.java(),
-                            context.checkout(),
-                            context.clock(),
-                            new Terminal(err, err, false));
+            case JSON -> context.with(new Terminal(err, err, false));
         };
     }
 

@@ -60,7 +60,7 @@ public final class AotTrainingRun {
     }
 
     private static void supervise(CliContext context, NetworkFolder network) throws IOException {
-        new SupervisorProcess(network).recordSelf(SupervisorProgram.running().id());
+        new SupervisorProcess(network).recordSelf(SupervisorProgram.of(context.program()).id());
         try (LocalDriver driver = new LocalNetwork(context, network).platform();
                 ServedConsole _ = ServedConsole.start(context, network);
                 NodeClient client = new NodeClient(context.clock())) {

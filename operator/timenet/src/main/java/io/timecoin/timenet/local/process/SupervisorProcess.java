@@ -59,7 +59,7 @@ public record SupervisorProcess(NetworkFolder network) {
     /** Ensures that a supervisor of this build runs, replacing one of another build. Nodes are unaffected. */
     public void ensure(CliContext context) throws IOException {
         Path programs = context.directories().programs();
-        SupervisorProgram program = SupervisorProgram.running().installedIn(programs);
+        SupervisorProgram program = SupervisorProgram.of(context.program()).installedIn(programs);
         if (!program().equals(Optional.of(program.id()))) {
             stop();
             start(program, context.java(), context.directories().asEnvironment());

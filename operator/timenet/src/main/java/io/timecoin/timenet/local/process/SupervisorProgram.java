@@ -2,6 +2,7 @@ package io.timecoin.timenet.local.process;
 
 import io.timecoin.cli.context.Fingerprint;
 import io.timecoin.cli.context.Processes;
+import io.timecoin.cli.context.ProgramFiles;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.NativeCode;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,31 +29,27 @@ import java.util.stream.Stream;
  */
 public record SupervisorProgram(
         String id, List<Path> classPath, Optional<Path> cache, Optional<Path> cryptoLibrary) {
-    /** Returns the files that this process runs from. */
-    public static SupervisorProgram running() throws IOException {
+    /** Returns what a supervisor needs of the program's files. */
+    public static SupervisorProgram of(ProgramFiles program) throws IOException {
         // The tools add the node's libraries; of two jars with the same name, Java uses the first.
         Set<Path> names = new HashSet<>();
         List<Path> classPath =
-                Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(Path::of)
-                        .map(Path::toAbsolutePath)
+                program.classPath().stream()
                         .filter(part -> Files.isDirectory(part) || names.add(part.getFileName()))
                         .toList();
-        Optional<Path> cache =
-                Optional.ofNullable(System.getProperty("timenet.cache"))
-                        .map(Path::of)
-                        .filter(Files::isRegularFile);
+
         Optional<Path> cryptoLibrary =
                 Optional.of(
-                                Path.of(
-                                        System.getProperty("java.library.path"),
-                                        System.mapLibraryName("amazonCorrettoCryptoProvider")))
+                                program.natives()
+                                        .resolve(
+                                                System.mapLibraryName(
+                                                        "amazonCorrettoCryptoProvider")))
                         .filter(Files::isRegularFile);
         String id =
                 Fingerprint.of(
                         Stream.concat(classPath.stream(), cryptoLibrary.stream()).toList(),
                         List.of());
-        return new SupervisorProgram(id, classPath, cache, cryptoLibrary);
+        return new SupervisorProgram(id, classPath, program.cache(), cryptoLibrary);
     }
 
     /** Returns a copy under {@code programs}. A class path with directories, as in tests, is used in place. */
