@@ -120,15 +120,10 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             BlockTerms terms,
             Block block,
             BlockSpends spends) {
+        // Of the payments, the rewards and the coinbase depend only on the fees.
         Block expected =
-                BlockBuilder.next(
-                        genesis,
-                        state,
-                        members,
-                        terms,
-                        block.transactions().subList(1, block.transactions().size()),
-                        spends.fees());
-        Optional<Invalid> fault = faultOfContent(expected, block);
+                BlockBuilder.next(genesis, state, members, terms, List.of(), spends.fees());
+        Optional<Invalid> fault = faultOfContent(expected, spends.merkleRoot(), block);
         if (fault.isPresent()) {
             return fault.get();
         }
@@ -209,7 +204,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 : Optional.empty();
     }
 
-    private static Optional<Invalid> faultOfContent(Block expected, Block block) {
+    private static Optional<Invalid> faultOfContent(Block expected, Hash merkleRoot, Block block) {
         return firstDifference(
                         new Part(
                                 Violation.WRONG_BLOCK_REWARD,
@@ -220,13 +215,12 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                         coinbase(
                                 expected.transactions().getFirst(),
                                 block.transactions().getFirst()))
-                // Both blocks have the same transactions here, so the expected root can be reused.
                 .or(() ->
                         firstDifference(
                                 new Part(
                                         Violation.WRONG_MERKLE_ROOT,
                                         "merkle root",
-                                        expected.header().merkleRoot(),
+                                        merkleRoot,
                                         block.header().merkleRoot())))
                 .or(() -> rewards(expected, block));
     }

@@ -2,6 +2,7 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.chain.BlockVerdict.Invalid;
 import io.timecoin.node.chain.BlockVerdict.Violation;
+import io.timecoin.node.crypto.Hash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class BlockSpends {
     private final IntPredicate isSummed;
 
     private final List<UtxoChange> changes = new ArrayList<>();
+    private final Merkle txids = new Merkle();
     private UtxoAccumulator accumulator;
     private long fees;
 
@@ -39,6 +41,7 @@ final class BlockSpends {
         KnownPayments.PartialSum summed = known.sumOf(block);
         this.accumulator = accumulator.plus(summed.sum());
         this.isSummed = summed.includes();
+        txids.add(transactions.getFirst().txid());
     }
 
     /** Validates transactions until they have {@code limit} inputs and outputs, and returns the violation, if any. */
@@ -63,6 +66,7 @@ final class BlockSpends {
                     List<UtxoChange> own = TransactionEffects.of(transaction, spent);
                     unspent.apply(own);
                     changes.addAll(own);
+                    txids.add(transaction.txid());
                     if (!isSummed.test(next++)) {
                         unsummed.addAll(own);
                     }
@@ -97,6 +101,11 @@ final class BlockSpends {
     /** Returns the accumulator after {@link #changes}, once {@link #isComplete}. */
     UtxoAccumulator accumulator() {
         return accumulator;
+    }
+
+    /** Returns the Merkle root of the block's transactions, once {@link #isComplete}. */
+    Hash merkleRoot() {
+        return txids.root();
     }
 
     /** Returns the fees of the validated transactions, in units of 10^-8 TIME. */

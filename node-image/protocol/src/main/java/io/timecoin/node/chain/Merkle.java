@@ -5,9 +5,17 @@ import io.timecoin.node.crypto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Computes the Merkle root of a block's transactions (protocol.md, Types). */
+/**
+ * Computes the Merkle root of a block's transactions (protocol.md, Types), one leaf at a time, so that a large block can be hashed in
+ * slices. Not thread-safe.
+ */
 public final class Merkle {
-    private Merkle() {}
+    /** The roots of the complete subtrees so far, largest first: one for each bit that is set in {@link #leaves}. */
+    private final List<Hash> subtrees = new ArrayList<>();
+
+    private int leaves;
+
+    Merkle() {}
 
     /** Returns the root over the transaction IDs, in order. */
     public static Hash rootOf(List<Transaction> transactions) {
@@ -16,21 +24,34 @@ public final class Merkle {
 
     /** Returns the root over the leaves: the leaf itself if there is one, and 32 zero bytes if there are none. */
     public static Hash root(List<Hash> leaves) {
-        List<Hash> level = leaves;
-        while (level.size() > 1) {
-            level = parents(level);
-        }
-        return level.isEmpty() ? Hash.ZERO : level.getFirst();
+        Merkle tree = new Merkle();
+        leaves.forEach(tree::add);
+        return tree.root();
     }
 
-    /** An odd level repeats its last hash. */
-    private static List<Hash> parents(List<Hash> level) {
-        List<Hash> parents = new ArrayList<>();
-        for (int i = 0; i < level.size(); i += 2) {
-            Hash left = level.get(i);
-            Hash right = level.get(Math.min(i + 1, level.size() - 1));
-            parents.add(Sha256.hash(left.bytes(), right.bytes()));
+    void add(Hash leaf) {
+        Hash node = leaf;
+        for (int index = leaves++; index % 2 == 1; index /= 2) {
+            node = parent(subtrees.removeLast(), node);
         }
-        return parents;
+        subtrees.add(node);
+    }
+
+    /** Returns the root over the leaves so far. The last node of an odd level is paired with itself. */
+    Hash root() {
+        if (leaves == 0) {
+            return Hash.ZERO;
+        }
+        int next = subtrees.size() - 1;
+        Hash node = subtrees.get(next);
+        int width = leaves >> Integer.numberOfTrailingZeros(leaves);
+        for (; width > 1; width = Math.ceilDiv(width, 2)) {
+            node = parent(width % 2 == 1 ? node : subtrees.get(--next), node);
+        }
+        return node;
+    }
+
+    private static Hash parent(Hash left, Hash right) {
+        return Sha256.hash(left.bytes(), right.bytes());
     }
 }
