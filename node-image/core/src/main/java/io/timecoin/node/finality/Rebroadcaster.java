@@ -92,8 +92,7 @@ final class Rebroadcaster {
      */
     List<Hash> relay(Consumer<PendingTransaction> due) {
         int share = Math.clamp(MAX_CERTIFIED_PER_ROUND / chain.members().size(), 1, LIMIT);
-        List<PendingTransaction> repeated =
-                new ArrayList<>(leastRecentlySent(pool.certified(), share));
+        List<PendingTransaction> repeated = leastRecentlySent(pool.certified(), share);
         List<PendingTransaction> relayed =
                 withinLimit(leastRecentlySent(pool.uncertified(), LIMIT));
         repeated.addAll(relayed);
@@ -133,13 +132,27 @@ final class Rebroadcaster {
         return !Cooldown.isRunning(last, RESEND_AFTER, step.now());
     }
 
+    /** Selects in one pass, and keeps the order of ties: sorting a full mempool would delay payments every round. */
     private List<PendingTransaction> leastRecentlySent(
             Collection<PendingTransaction> among, int limit) {
-        return among.stream()
-                .filter(pending -> isDue(pending.sentAt()))
-                .sorted(Comparator.comparing(PendingTransaction::sentAt))
-                .limit(limit)
-                .toList();
+        List<PendingTransaction> selected = new ArrayList<>();
+        Instant latest = Instant.MAX;
+        for (PendingTransaction pending : among) {
+            if (pending.sentAt().isBefore(latest) && isDue(pending.sentAt())) {
+                selected.add(pending);
+                if (selected.size() == 2 * limit) {
+                    keepEarliest(selected, limit);
+                    latest = selected.getLast().sentAt();
+                }
+            }
+        }
+        keepEarliest(selected, limit);
+        return selected;
+    }
+
+    private static void keepEarliest(List<PendingTransaction> selected, int limit) {
+        selected.sort(Comparator.comparing(PendingTransaction::sentAt));
+        selected.subList(Math.min(limit, selected.size()), selected.size()).clear();
     }
 
     private static List<PendingTransaction> withinLimit(List<PendingTransaction> due) {

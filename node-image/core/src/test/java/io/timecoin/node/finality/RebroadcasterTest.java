@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests rebroadcasts at one of four masternodes, which has been isolated since its voter set changed. */
@@ -55,17 +56,41 @@ class RebroadcasterTest {
                 .containsExactly(payments.getFirst());
     }
 
+    @Test
+    void aLargeMempoolIsRelayedInTurnsOldestFirst() {
+        int limit = Rebroadcaster.LIMIT;
+        List<Transaction> payments = world.payments(3 * limit + 1);
+        payments.forEach(payment -> step(new FinalityEvent.Submitted(1, payment)));
+
+        assertThat(relayedNext()).isEqualTo(payments.subList(0, limit));
+        assertThat(relayedNext()).isEqualTo(payments.subList(limit, 2 * limit));
+        assertThat(relayedNext()).isEqualTo(payments.subList(2 * limit, 3 * limit));
+        assertThat(relayedNext())
+                .startsWith(payments.getLast())
+                .containsSequence(payments.subList(0, limit - 1))
+                .hasSize(limit);
+    }
+
+    private List<Transaction> relayedNext() {
+        return resendNext(FinalityEffect.Relay.class)
+                .map(FinalityEffect.Relay::transaction)
+                .toList();
+    }
+
     private void certify(Transaction payment) {
         step(new FinalityEvent.Submitted(1, payment));
         world.approvals(payment, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
     }
 
     private List<Transaction> shownNext() {
+        return resendNext(FinalityEffect.Show.class).map(FinalityEffect.Show::transaction).toList();
+    }
+
+    private <E extends FinalityEffect> Stream<E> resendNext(Class<E> kind) {
         now = now.plusSeconds(10);
         return step(new FinalityEvent.TimerFired(FinalityTimer.RESEND)).stream()
-                .filter(FinalityEffect.Show.class::isInstance)
-                .map(effect -> ((FinalityEffect.Show) effect).transaction())
-                .toList();
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 
     private List<FinalityEffect> step(FinalityEvent event) {
