@@ -59,14 +59,15 @@ final class MempoolCleaner {
     /** Starts the removal, and returns the transactions whose children may have been waiting for this block. */
     List<Transaction> committed(Block block) {
         finish();
-        List<Transaction> payments = block.transactions().stream().skip(1).toList();
-        Deque<PendingTransaction> certified = new ArrayDeque<>(payments.size());
-        for (Transaction payment : payments) {
-            pool.find(payment.txid())
-                    .filter(PendingTransaction::isCertified)
-                    .ifPresent(certified::add);
+        List<Optional<PendingTransaction>> known = pool.paymentsOf(block);
+        Deque<PendingTransaction> certified = new ArrayDeque<>(known.size());
+        for (Optional<PendingTransaction> payment : known) {
+            if (payment.isPresent() && payment.get().isCertified()) {
+                certified.add(payment.get());
+            }
         }
-        if (certified.size() < payments.size()) {
+        if (certified.size() < known.size()) {
+            List<Transaction> payments = block.transactions().stream().skip(1).toList();
             payments.forEach(payment -> removeWithRivals(payment, block));
             return payments;
         }

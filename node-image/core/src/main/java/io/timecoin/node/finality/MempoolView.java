@@ -89,11 +89,14 @@ public final class MempoolView implements KnownPayments {
 
     /** Returns the block's transactions for which this node has no certificate; it needs them all to vote. */
     public List<Hash> uncertified(Block block) {
-        return block.transactions().stream()
-                .skip(1)
-                .map(Transaction::txid)
-                .filter(txid -> pool.find(txid).filter(PendingTransaction::isCertified).isEmpty())
-                .toList();
+        List<Optional<PendingTransaction>> payments = pool.paymentsOf(block);
+        List<Hash> lacking = new ArrayList<>();
+        for (int i = 0; i < payments.size(); i++) {
+            if (payments.get(i).filter(PendingTransaction::isCertified).isEmpty()) {
+                lacking.add(block.transactions().get(i + 1).txid());
+            }
+        }
+        return lacking;
     }
 
     @Override

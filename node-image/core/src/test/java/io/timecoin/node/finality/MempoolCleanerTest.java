@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -95,6 +96,27 @@ class MempoolCleanerTest {
     }
 
     @Test
+    void aPaymentThatArrivedAfterItsBlockWasValidatedIsFound() {
+        Transaction late = node.paymentAfter(last);
+        block.add(late);
+        assertThat(finality.contents().uncertified(proposed())).containsExactly(late.txid());
+
+        certify(late);
+
+        assertThat(finality.contents().uncertified(proposed())).isEmpty();
+        assertThat(commit()).contains(NEXT_SLICE);
+    }
+
+    @Test
+    void paymentsThatLeftAfterABlockWasValidatedAreMissed() {
+        assertThat(finality.contents().uncertified(proposed())).isEmpty();
+
+        commit();
+
+        assertThat(finality.contents().uncertified(proposed())).hasSize(PER_SLICE);
+    }
+
+    @Test
     void theNextBlockRemovesWhatIsLeft() {
         commit();
 
@@ -104,6 +126,10 @@ class MempoolCleanerTest {
     private void certify(Transaction payment) {
         step(new FinalityEvent.Submitted(0, payment));
         node.approvals(payment, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
+    }
+
+    private Block proposed() {
+        return OneApprover.block(NOW, block);
     }
 
     private List<FinalityEffect> commit() {

@@ -89,19 +89,22 @@ final class OneApprover {
 
     /** Commits a block with these payments to the outputs and the store. */
     FinalityEvent commit(Instant slot, Transaction... payments) {
-        List<Transaction> all = new ArrayList<>(List.of(payments));
-        all.addFirst(new Transaction(1, List.of(), List.of(), 0, slot.getEpochSecond()));
-        Block block =
-                new Block(
-                        new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, slot.getEpochSecond(), 0),
-                        all,
-                        List.of());
+        Block block = block(slot, List.of(payments));
         for (Transaction payment : payments) {
             payment.spends().forEach(unspent::remove);
             create(payment);
         }
         disk.commit(block);
         return new FinalityEvent.Committed(block);
+    }
+
+    static Block block(Instant slot, List<Transaction> payments) {
+        List<Transaction> all = new ArrayList<>(payments);
+        all.addFirst(new Transaction(1, List.of(), List.of(), 0, slot.getEpochSecond()));
+        return new Block(
+                new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, slot.getEpochSecond(), 0),
+                all,
+                List.of());
     }
 
     UtxoSource unspent() {

@@ -1,5 +1,6 @@
 package io.timecoin.node.chain;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ public final class UtxoOverlay implements UtxoSource {
     private Map<OutPoint, Optional<Utxo>> changed = new LinkedHashMap<>();
     private Map<OutPoint, Optional<Utxo>> found = new LinkedHashMap<>();
 
+    /** Changes that no lookup has needed yet. A commit's are usually stored before one does. */
+    private final List<List<UtxoChange>> unindexed = new ArrayList<>();
+
     /** Creates an overlay without changes. */
     public UtxoOverlay(UtxoSource below) {
         this.below = below;
@@ -27,6 +31,7 @@ public final class UtxoOverlay implements UtxoSource {
 
     @Override
     public Optional<Utxo> find(OutPoint outpoint) {
+        index();
         if (changed.containsKey(outpoint)) {
             return changed.get(outpoint);
         }
@@ -35,6 +40,7 @@ public final class UtxoOverlay implements UtxoSource {
 
     /** Prefetches these outputs in one batch. */
     public void findAhead(List<OutPoint> outpoints) {
+        index();
         List<OutPoint> unknown =
                 outpoints.stream()
                         .filter(outpoint ->
@@ -51,10 +57,23 @@ public final class UtxoOverlay implements UtxoSource {
         return UtxoSource.super.findAll(outpoints);
     }
 
-    /** Applies the changes in order. */
+    /** Applies the changes in order. The list must not change afterwards. */
     public void apply(List<UtxoChange> changes) {
         for (UtxoChange change : changes) {
             found.remove(change.utxo().outpoint());
+        }
+        unindexed.add(changes);
+    }
+
+    private void index() {
+        if (!unindexed.isEmpty()) {
+            unindexed.forEach(this::index);
+            unindexed.clear();
+        }
+    }
+
+    private void index(List<UtxoChange> changes) {
+        for (UtxoChange change : changes) {
             changed.put(
                     change.utxo().outpoint(),
                     switch (change) {
@@ -66,6 +85,7 @@ public final class UtxoOverlay implements UtxoSource {
 
     /** Discards the pending changes. Call it once the base set contains them. */
     public void clear() {
+        unindexed.clear();
         // Map.clear() takes time proportional to the map's peak size.
         if (!changed.isEmpty()) {
             changed = new LinkedHashMap<>();

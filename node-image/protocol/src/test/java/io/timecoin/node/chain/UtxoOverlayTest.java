@@ -34,6 +34,27 @@ class UtxoOverlayTest {
     }
 
     @Test
+    void aChangeThatNoLookupSawStillEvictsTheCachedOutput() {
+        stored.put(COIN.outpoint(), COIN);
+        assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+
+        overlay.apply(List.of(new UtxoChange.Spent(COIN)));
+        stored.clear();
+        overlay.clear();
+
+        assertThat(overlay.find(COIN.outpoint())).isEmpty();
+    }
+
+    @Test
+    void changesApplyInTheirOrderInABatchLookup() {
+        overlay.apply(List.of(new UtxoChange.Spent(COIN)));
+        overlay.apply(List.of(new UtxoChange.Created(COIN)));
+
+        assertThat(overlay.findAll(List.of(COIN.outpoint()))).containsExactly(COIN);
+        assertThat(reads).isZero();
+    }
+
+    @Test
     void nothingIsRememberedFromBeforeAChange() {
         assertThat(overlay.find(COIN.outpoint())).isEmpty();
 

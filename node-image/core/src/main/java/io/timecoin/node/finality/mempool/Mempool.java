@@ -2,6 +2,7 @@ package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -65,6 +66,11 @@ public final class Mempool {
     private long bytes;
     private long certifiedBytes;
 
+    /** The last complete result of {@link #paymentsOf}, until a transaction is removed. */
+    private Optional<BlockLookup> lastLookup = Optional.empty();
+
+    private record BlockLookup(Block block, List<Optional<PendingTransaction>> payments) {}
+
     /** Returns the leading transactions that fit in a mempool, allowing for final ones above its byte limit. */
     public static List<Transaction> asManyAsFit(Stream<Transaction> transactions) {
         List<Transaction> taken = new ArrayList<>();
@@ -79,6 +85,22 @@ public final class Mempool {
 
     public Optional<PendingTransaction> find(Hash txid) {
         return Optional.ofNullable(all.get(txid));
+    }
+
+    /**
+     * Looks up the transactions after a block's coinbase, in order. Voting on a block, validating it and committing it
+     * share one lookup.
+     */
+    public List<Optional<PendingTransaction>> paymentsOf(Block block) {
+        if (lastLookup.filter(last -> last.block().equals(block)).isPresent()) {
+            return lastLookup.get().payments();
+        }
+        List<Optional<PendingTransaction>> payments =
+                block.transactions().stream().skip(1).map(payment -> find(payment.txid())).toList();
+        if (!payments.contains(Optional.<PendingTransaction>empty())) {
+            lastLookup = Optional.of(new BlockLookup(block, payments));
+        }
+        return payments;
     }
 
     /** Returns a copy of all transactions in arrival order, so the mempool may change during iteration. */
@@ -224,6 +246,7 @@ public final class Mempool {
     }
 
     public void remove(PendingTransaction pending) {
+        lastLookup = Optional.empty();
         all.remove(pending.txid());
         bytes -= pending.bytes();
         if (certified.remove(pending.txid()) != null) {

@@ -2,7 +2,6 @@ package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.KnownPayments.PartialSum;
-import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.chain.UtxoChange;
@@ -74,10 +73,10 @@ public final class UtxoSums {
     /** Returns the sum of the groups that the block contains whole. */
     public PartialSum sumOf(Block block) {
         Map<Group, List<Integer>> positions = new LinkedHashMap<>();
-        List<Transaction> transactions = block.transactions();
-        for (int index = 1; index < transactions.size(); index++) {
-            Optional<Group> group =
-                    pool.find(transactions.get(index).txid()).flatMap(PendingTransaction::group);
+        int index = 0;
+        for (Optional<PendingTransaction> payment : pool.paymentsOf(block)) {
+            index++;
+            Optional<Group> group = payment.flatMap(PendingTransaction::group);
             if (group.isPresent()) {
                 positions.computeIfAbsent(group.get(), _ -> new ArrayList<>()).add(index);
             }
