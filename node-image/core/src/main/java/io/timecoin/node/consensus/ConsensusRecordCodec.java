@@ -28,13 +28,10 @@ final class ConsensusRecordCodec {
     /** A lower bound on the size of a list element, which limits the allocation that a corrupt length can cause. */
     private static final int MIN_ELEMENT_BYTES = Hash.LENGTH;
 
-    /** An upper bound on the size of a vote, and on that of the fields around each block. */
-    private static final int MAX_FIELDS_BYTES = 256;
-
     private ConsensusRecordCodec() {}
 
     static Bytes write(ConsensusRecord record) {
-        BincodeWriter out = new BincodeWriter(capacity(record));
+        BincodeWriter out = new BincodeWriter();
         out.u32(VERSION)
                 .u64(record.height())
                 .u32(record.round())
@@ -47,20 +44,6 @@ final class ConsensusRecordCodec {
                 .list(record.proposals(), proposal -> write(out, proposal))
                 .list(record.votes(), vote -> write(out, vote));
         return out.raw(out.hash().bytes()).toBytes();
-    }
-
-    /** Returns enough bytes for the record: a buffer that grows would copy its blocks several times. */
-    private static long capacity(ConsensusRecord record) {
-        long bytes = MAX_FIELDS_BYTES * (1L + record.entry().size() + record.votes().size());
-        bytes += record.valid().map(valid -> capacity(valid.block(), valid.proof())).orElse(0L);
-        for (Proposal proposal : record.proposals()) {
-            bytes += capacity(proposal.block(), proposal.justification());
-        }
-        return bytes;
-    }
-
-    private static long capacity(Block block, List<Vote> votes) {
-        return Bincode.size(block) + MAX_FIELDS_BYTES * (1L + votes.size());
     }
 
     static ReadResult read(Bytes stored) {

@@ -17,6 +17,7 @@ public final class Bincode {
     private static final int MIN_TRANSACTION_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
     private static final int HEADER_BYTES = Integer.BYTES + 3 * Long.BYTES + 2 * Hash.LENGTH;
     private static final int MIN_REWARD_BYTES = 2 * Long.BYTES;
+    private static final long MIN_UTXO_BYTES = OUT_POINT_BYTES + 3L * Long.BYTES;
 
     private Bincode() {}
 
@@ -50,10 +51,10 @@ public final class Bincode {
 
     /** Returns a block's serialized size in bytes, without serializing it. */
     public static long size(Block block) {
-        long size = HEADER_BYTES + 2L * Long.BYTES;
-        for (Transaction transaction : block.transactions()) {
-            size += size(transaction);
-        }
+        long size =
+                HEADER_BYTES
+                        + BlockTransactions.of(block.transactions()).encodedSize()
+                        + Long.BYTES;
         for (MasternodeReward reward : block.masternodeRewards()) {
             size += MIN_REWARD_BYTES + Bytes.utf8(reward.address()).length();
         }
@@ -76,17 +77,17 @@ public final class Bincode {
     }
 
     public static Bytes encode(Block block) {
-        return write(new BincodeWriter(size(block)), block).toBytes();
+        return write(new BincodeWriter(), block).toBytes();
     }
 
     /** Returns the SHA-256 of the whole encoded block. {@link Block#hash} covers only the header. */
     public static Hash digest(Block block) {
-        return write(new BincodeWriter(size(block)), block).hash();
+        return write(new BincodeWriter(), block).hash();
     }
 
     static BincodeWriter write(BincodeWriter out, Block block) {
         return write(out, block.header())
-                .list(block.transactions(), transaction -> write(out, transaction))
+                .share(BlockTransactions.of(block.transactions()).encoding())
                 .list(
                         block.masternodeRewards(),
                         reward -> out.text(reward.address()).u64(reward.amount()));
@@ -104,11 +105,12 @@ public final class Bincode {
     }
 
     public static Bytes encode(Utxo utxo) {
-        return new BincodeWriter()
+        Bytes address = Bytes.utf8(utxo.address());
+        return new BincodeWriter(MIN_UTXO_BYTES + utxo.scriptPubkey().length() + address.length())
                 .outPoint(utxo.outpoint())
                 .u64(utxo.value())
                 .bytes(utxo.scriptPubkey())
-                .text(utxo.address())
+                .bytes(address)
                 .toBytes();
     }
 
@@ -119,7 +121,7 @@ public final class Bincode {
         return utxo;
     }
 
-    private static BincodeWriter write(BincodeWriter out, Transaction transaction) {
+    static BincodeWriter write(BincodeWriter out, Transaction transaction) {
         return write(out, transaction, /* signed= */ true);
     }
 

@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Sha256;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Writes values sequentially in the binary format (protocol.md, Types). */
 public final class BincodeWriter {
@@ -14,6 +15,9 @@ public final class BincodeWriter {
 
     private byte[] out;
     private int length;
+
+    /** What was written before the bytes in {@link #out}; see {@link #share}. */
+    private List<Bytes> earlier = List.of();
 
     public BincodeWriter() {
         this(DEFAULT_CAPACITY);
@@ -65,6 +69,14 @@ public final class BincodeWriter {
         return this;
     }
 
+    /** Like {@link #raw} for megabytes, which only {@link #toBytes} copies. */
+    BincodeWriter share(Bytes bytes) {
+        earlier = Stream.concat(earlier.stream(), Stream.of(buffered(), bytes)).toList();
+        out = new byte[DEFAULT_CAPACITY];
+        length = 0;
+        return this;
+    }
+
     /** Writes bytes with a length prefix. */
     public BincodeWriter bytes(Bytes bytes) {
         return u64(bytes.length()).raw(bytes);
@@ -91,10 +103,21 @@ public final class BincodeWriter {
 
     /** Returns the SHA-256 of the bytes written so far, without a copy of them. */
     public Hash hash() {
-        return Sha256.hashFirst(length, out);
+        return earlier.isEmpty()
+                ? Sha256.hashFirst(length, out)
+                : Sha256.hash(parts().toArray(Bytes[]::new));
     }
 
     public Bytes toBytes() {
-        return Bytes.first(length, out);
+        return earlier.isEmpty() ? buffered() : Bytes.join(parts());
+    }
+
+    private List<Bytes> parts() {
+        return Stream.concat(earlier.stream(), Stream.of(buffered())).toList();
+    }
+
+    /** A full array needs no copy: the next write replaces it. */
+    private Bytes buffered() {
+        return length == out.length ? Bytes.wrap(out) : Bytes.first(length, out);
     }
 }

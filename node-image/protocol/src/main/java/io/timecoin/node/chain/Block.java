@@ -9,7 +9,7 @@ public record Block(
         List<Transaction> transactions,
         List<MasternodeReward> masternodeRewards) {
     public Block {
-        transactions = List.copyOf(transactions);
+        transactions = BlockTransactions.of(transactions);
         masternodeRewards = List.copyOf(masternodeRewards);
     }
 

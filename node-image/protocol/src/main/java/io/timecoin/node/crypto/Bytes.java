@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * An immutable byte sequence with value equality and unsigned lexicographic order.
@@ -49,9 +50,20 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(bytes);
     }
 
-    /** Wraps an array without copying. The caller must not keep a reference to it. */
-    static Bytes wrap(byte[] bytes) {
+    /** Wraps an array without copying. The caller must never change it afterwards. */
+    public static Bytes wrap(byte[] bytes) {
         return new Bytes(bytes);
+    }
+
+    /** Concatenates the parts, with one copy of each. */
+    public static Bytes join(List<Bytes> parts) {
+        byte[] joined = new byte[parts.stream().mapToInt(Bytes::length).reduce(0, Math::addExact)];
+        int at = 0;
+        for (Bytes part : parts) {
+            part.copyTo(joined, at);
+            at += part.length();
+        }
+        return new Bytes(joined);
     }
 
     /** Encodes a string as UTF-8. */
@@ -107,6 +119,11 @@ public final class Bytes implements Comparable<Bytes> {
     /** A copy that the caller owns. */
     public byte[] toArray() {
         return content.clone();
+    }
+
+    /** Returns the array itself, for native code that only reads it. The caller must never change it. */
+    public byte[] toArrayUnsafe() {
+        return content;
     }
 
     /** Writes these bytes at the buffer's position. The buffer must have enough space. */

@@ -95,8 +95,14 @@ public final class LedgerCodec {
     }
 
     public static Bytes undo(List<Utxo> spent) {
-        BincodeWriter out = new BincodeWriter();
-        return out.list(spent, utxo -> out.bytes(Bincode.encode(utxo))).toBytes();
+        List<Bytes> rows = spent.stream().map(Bincode::encode).toList();
+        BincodeWriter out =
+                new BincodeWriter(
+                        Long.BYTES
+                                + rows.stream()
+                                        .mapToLong(row -> (long) Long.BYTES + row.length())
+                                        .sum());
+        return out.list(rows, out::bytes).toBytes();
     }
 
     public static List<Utxo> toUndo(Bytes image) {

@@ -29,7 +29,7 @@ public final class RowWriter implements AutoCloseable {
     public void put(Column column, Bytes key, Bytes value) {
         sparseKeys.add(column, key);
         try {
-            batch.put(families.apply(column), key.toArray(), value.toArray());
+            batch.put(families.apply(column), key.toArrayUnsafe(), value.toArrayUnsafe());
         } catch (RocksDBException e) {
             throw StoreException.ofDatabaseError(directory, e);
         }
@@ -37,7 +37,7 @@ public final class RowWriter implements AutoCloseable {
 
     public void delete(Column column, Bytes key) {
         try {
-            batch.delete(families.apply(column), key.toArray());
+            batch.delete(families.apply(column), key.toArrayUnsafe());
         } catch (RocksDBException e) {
             throw StoreException.ofDatabaseError(directory, e);
         }
