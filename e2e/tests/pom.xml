@@ -20,6 +20,8 @@
     <!-- The quick run has one integration test. -->
     <skipITs>false</skipITs>
     <integration-tests>**/TourIT.java</integration-tests>
+    <!-- Set by ./timenet test when no class is left out: see SharedBuilds. -->
+    <tests.everything>false</tests.everything>
   </properties>
 
   <dependencies>
@@ -81,6 +83,7 @@
           </includes>
           <systemPropertyVariables>
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
+            <builds.first>${tests.everything}</builds.first>
           </systemPropertyVariables>
           <!-- Its helper to clean up would have to be pulled; tests remove what they made. -->
           <environmentVariables>

@@ -44,7 +44,8 @@ public final class Command {
 
     /** Runs the tasks concurrently and waits for all of them, even if one fails. */
     static void atOnce(List<Runnable> parts) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        // Builds in class initializers would pin the carriers of virtual threads.
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
             parts.stream()
                     .map(part -> CompletableFuture.runAsync(part, threads))
                     .toList()

@@ -36,6 +36,13 @@ record InProcessCommand(ToIntBiFunction<CliContext, String[]> program, Directori
         return out.toString(UTF_8).strip();
     }
 
+    /** Returns standard output, whatever the exit code. */
+    String uncheckedOutput(String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        execute(out, new ByteArrayOutputStream(), arguments);
+        return out.toString(UTF_8);
+    }
+
     private int execute(ByteArrayOutputStream out, ByteArrayOutputStream err, String[] arguments) {
         CliContext context =
                 new CliContext(

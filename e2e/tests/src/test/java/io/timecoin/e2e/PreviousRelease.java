@@ -42,8 +42,7 @@ public record PreviousRelease(Path folder) {
     /** Builds it if it is not cached. Skips the test in a shallow clone that lacks the commit. */
     public static synchronized PreviousRelease require() {
         assumeFalse(
-                git("cat-file", "-e", COMMIT).exitCode() != 0
-                        && git("rev-parse", "--is-shallow-repository").output().startsWith("true"),
+                isCutOff(),
                 "the previous release is not in this shallow clone; run git fetch --unshallow");
         Path cache =
                 Path.of(
@@ -69,6 +68,17 @@ public record PreviousRelease(Path folder) {
             throw new UncheckedIOException(e);
         }
         return release;
+    }
+
+    static void buildIfAvailable() {
+        if (!isCutOff()) {
+            require();
+        }
+    }
+
+    private static boolean isCutOff() {
+        return git("cat-file", "-e", COMMIT).exitCode() != 0
+                && git("rev-parse", "--is-shallow-repository").output().startsWith("true");
     }
 
     private static CommandResult git(String... arguments) {

@@ -216,9 +216,9 @@ public final class Timenet implements Reportable {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** The whole TimeNetwork as {@code timenet status -o json} prints it. */
+    /** The whole TimeNetwork as {@code timenet status -o json} prints it, even without a supervisor. */
     TimeNetwork status() {
-        return TimeNetworkCodec.parse(inProcess().output("status", "-o", "json"));
+        return TimeNetworkCodec.parse(inProcess().uncheckedOutput("status", "-o", "json"));
     }
 
     /** A path in the test's directory. */

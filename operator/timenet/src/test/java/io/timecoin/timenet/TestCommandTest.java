@@ -82,7 +82,7 @@ class TestCommandTest {
 
         assertThat(result.code()).isEqualTo(3);
         assertThat(result.output())
-                .startsWith("mvn -B -ntp -T 1.5C -Pall clean verify\n")
+                .startsWith("mvn -B -ntp -T 1.5C -Pall -Dtests.everything=true clean verify\n")
                 .doesNotContain("adds");
     }
 

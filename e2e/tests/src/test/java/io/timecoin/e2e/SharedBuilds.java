@@ -1,0 +1,31 @@
+package io.timecoin.e2e;
+
+import java.util.List;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * In a run of all tests, builds the images and releases before the first class starts. Beside running networks they would take several
+ * times as long, while the networks that wait for them keep using CPU. Other runs build each on its first use.
+ */
+public final class SharedBuilds implements BeforeAllCallback {
+    private static final ExtensionContext.Namespace STORE =
+            ExtensionContext.Namespace.create(SharedBuilds.class);
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        if (Boolean.getBoolean("builds.first")) {
+            context.getRoot().getStore(STORE).computeIfAbsent(SharedBuilds.class, _ -> build());
+        }
+    }
+
+    private SharedBuilds build() {
+        Command.atOnce(
+                List.of(
+                        SharedImages::ofNodes,
+                        SharedImages::productArchives,
+                        CurrentRelease::get,
+                        PreviousRelease::buildIfAvailable));
+        return this;
+    }
+}
