@@ -120,7 +120,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             BlockTerms terms,
             Block block,
             BlockSpends spends) {
-        // Of the payments, the rewards and the coinbase depend only on the fees.
+        // The payments affect the coinbase and the rewards only through their fees.
         Block expected =
                 BlockBuilder.next(genesis, state, members, terms, List.of(), spends.fees());
         Optional<Invalid> fault = faultOfContent(expected, spends.merkleRoot(), block);
