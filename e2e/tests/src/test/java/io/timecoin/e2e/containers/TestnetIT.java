@@ -26,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TestnetIT {
     private static final String IMAGE = "time-testnet:1.2.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");
+
+    /** Without AOT caches the start takes about 30 CPU seconds, and beside kind's nodes a container can get as little as a seventh of a core. */
+    private static final Duration UNTRAINED_STARTUP = Duration.ofMinutes(8);
 
     @BeforeAll
     void loadImage() throws IOException {
@@ -110,7 +114,8 @@ class TestnetIT {
         CurrentRelease release = CurrentRelease.get();
         String image = release.image("time-testnet");
         Docker.load(release.archive("time-testnet"));
-        try (TimeTestnetContainer released = new TimeTestnetContainer(image)) {
+        try (TimeTestnetContainer released =
+                new TimeTestnetContainer(image).withStartupTimeout(UNTRAINED_STARTUP)) {
             released.start();
             Node node = gateway(released);
             long height = node.height();
