@@ -20,7 +20,7 @@
     <!-- The quick run has one integration test. -->
     <skipITs>false</skipITs>
     <integration-tests>**/TourIT.java</integration-tests>
-    <!-- Set by ./timenet test when no class is left out: see SharedBuilds. -->
+    <!-- Set by ./timenet test with its option for all tests: see SharedBuilds. -->
     <tests.everything>false</tests.everything>
   </properties>
 

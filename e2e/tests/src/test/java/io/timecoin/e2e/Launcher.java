@@ -71,7 +71,6 @@ final class Launcher {
     }
 
     private static String classPath(Class<?> program) {
-
         Stream<Path> parts;
         if (program == TimeCli.class) {
             parts = Stream.of(HOME.resolve("node-image/time-cli/target/lib/*"));

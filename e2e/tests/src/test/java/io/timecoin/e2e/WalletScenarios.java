@@ -60,7 +60,6 @@ abstract class WalletScenarios {
 
     @Test
     void anOwnerChangesAMasternodeAndGetsTheCollateralBackWithoutItsKey() throws IOException {
-
         Path key =
                 Files.writeString(
                         timenet.file("key.pem"),
