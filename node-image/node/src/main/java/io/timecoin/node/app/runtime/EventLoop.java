@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drives the node's state machine on the single thread that calls {@link #run}. Other threads queue events and queries
- * in the inbox. Each tick drains queued entries, writes their effects in one synced batch, and only then sends.
+ * in the inbox. Each tick handles queued entries and due timers, writes their effects in one synced batch, and only then sends.
  */
 final class EventLoop {
     /** Maximum entries per tick: one disk write covers many events, yet none waits long for it. */
@@ -115,7 +115,9 @@ final class EventLoop {
      * @throws StoreException if a batch cannot be written; no message that depends on it was sent
      */
     ExitReason run() throws InterruptedException {
-        perform(machine.step(new NodeEvent.Started(), clock.now()));
+        List<NodeEffect> effects = new ArrayList<>();
+        step(new NodeEvent.Started(), effects);
+        perform(effects);
         while (!stopping) {
             long untilTimer = timers.nanosToNext(clock.nanoTime()).orElse(IDLE.toNanos());
             tick(inbox.poll(untilTimer));
@@ -127,10 +129,7 @@ final class EventLoop {
     private void tick(Inbox.@Nullable Entry first) {
         List<NodeEffect> effects = new ArrayList<>();
         List<FutureTask<?>> questions = new ArrayList<>();
-        for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
-            step(new NodeEvent.TimerFired(timer), effects);
-        }
-        // Counted after the timers, or the slices of a block's validation would starve the inbox.
+
         long end = clock.nanoTime() + MAX_TICK_TIME.toNanos();
         Inbox.Entry entry = first;
         for (int taken = 1; entry != null; taken++) {
@@ -144,27 +143,29 @@ final class EventLoop {
             boolean isOver = stopping || taken == MAX_TICK_EVENTS || clock.nanoTime() - end >= 0;
             entry = isOver ? null : inbox.poll();
         }
+        // Last, so that a payment and the approval that its timer signs share a write and a packet.
+        for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
+            step(new NodeEvent.TimerFired(timer), effects);
+        }
         perform(effects);
         questions.forEach(FutureTask::run);
     }
 
-    /** Collects an event's effects. A block commit performs them at once: the next event reads it from the store. */
+    /** Arms an event's timers and collects its effects. A commit performs them at once: the next event reads the block from the store. */
     private void step(NodeEvent event, List<NodeEffect> effects) {
         List<NodeEffect> following = machine.step(event, clock.now());
+        boolean commits = false;
+        for (NodeEffect effect : following) {
+            if (effect instanceof NodeEffect.Arm(NodeTimer timer, Duration delay)) {
+                timers.arm(timer, delay, clock.nanoTime());
+            }
+            commits |= effect instanceof Write.Commit;
+        }
         effects.addAll(following);
-        if (commits(following)) {
+        if (commits) {
             perform(effects);
             effects.clear();
         }
-    }
-
-    private static boolean commits(List<NodeEffect> effects) {
-        for (NodeEffect effect : effects) {
-            if (effect instanceof Write.Commit) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Persists, then sends (consensus.md, Blocks): no message leaves before the tick's writes are on disk. */
@@ -176,10 +177,9 @@ final class EventLoop {
         List<NodeAction> due = new ArrayList<>();
         for (NodeEffect effect : effects) {
             switch (effect) {
-                case Write _ -> {}
+                case Write _, NodeEffect.Arm _ -> {}
                 case NodeAction act -> due.add(act);
-                case NodeEffect.Arm(NodeTimer timer, Duration delay) ->
-                        timers.arm(timer, delay, clock.nanoTime());
+
                 case NodeEffect.Stop _ -> stopping = true;
                 case NodeEffect.Restart() -> {
                     ending = ExitReason.REBUILD;

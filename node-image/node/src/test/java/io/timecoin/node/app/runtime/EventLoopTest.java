@@ -17,6 +17,7 @@ import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.shutdown.ShutdownReason;
@@ -210,14 +211,15 @@ class EventLoopTest {
                         new ChainState(1, block.hash(), 0, UtxoAccumulator.EMPTY),
                         List.of(),
                         Optional.empty());
-        inbox.add(closed(1));
+        NodeEvent next = new NodeEvent.TimerFired(new NodeTimer.ValidationDue());
         start(event ->
                 switch (event) {
                     case NodeEvent.Started() ->
                             List.of(
+                                    new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), Duration.ZERO),
                                     new NodeEffect.Arm(
-                                            new NodeTimer.HeartbeatDue(), Duration.ZERO));
-                    case NodeEvent.TimerFired _ -> List.of(commit);
+                                            new NodeTimer.ValidationDue(), Duration.ZERO));
+                    case NodeEvent.TimerFired(NodeTimer.HeartbeatDue()) -> List.of(commit);
                     default -> {
                         done.add(event);
                         yield List.of();
@@ -226,7 +228,28 @@ class EventLoopTest {
 
         awaitDone(2);
 
-        assertThat(done).containsExactly(List.of(commit), closed(1));
+        assertThat(done).containsExactly(List.of(commit), next);
+    }
+
+    @Test
+    void aTimerThatAnEventArmsWithoutDelaySharesItsWrite() throws Exception {
+        inbox.add(closed(1));
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Peers _ ->
+                            List.of(
+                                    persist("payment"),
+                                    DIAL,
+                                    new NodeEffect.Arm(
+                                            new NodeTimer.Finality(FinalityTimer.APPROVE),
+                                            Duration.ZERO));
+                    case NodeEvent.TimerFired _ -> List.of(persist("approval"));
+                    default -> List.of();
+                });
+
+        awaitDone(2);
+
+        assertThat(done).containsExactly(List.of(persist("payment"), persist("approval")), DIAL);
     }
 
     private static void await(CountDownLatch latch) {
