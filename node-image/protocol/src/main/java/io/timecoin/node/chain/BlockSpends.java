@@ -4,20 +4,29 @@ import io.timecoin.node.chain.BlockVerdict.Invalid;
 import io.timecoin.node.chain.BlockVerdict.Violation;
 import io.timecoin.node.crypto.Hash;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /** Validates the transactions after a block's coinbase in order, a slice at a time. Each may spend earlier ones' outputs. */
 final class BlockSpends {
     private final TransactionRules rules;
     private final List<Transaction> transactions;
-    private final UtxoOverlay unspent;
+    private final UtxoSource before;
     private final KnownPayments known;
     private final IntPredicate isSummed;
 
     private final List<UtxoChange> changes = new ArrayList<>();
     private final Merkle txids = new Merkle();
+
+    /** The validated transactions by ID, and the outputs that they spend. */
+    private final Map<Hash, Transaction> validated;
+
+    private final Set<OutPoint> spent;
     private UtxoAccumulator accumulator;
     private long fees;
 
@@ -36,7 +45,9 @@ final class BlockSpends {
             KnownPayments known) {
         this.rules = rules;
         this.transactions = block.transactions();
-        this.unspent = new UtxoOverlay(unspent);
+        this.before = unspent;
+        this.validated = LinkedHashMap.newLinkedHashMap(transactions.size());
+        this.spent = LinkedHashSet.newLinkedHashSet(transactions.size());
         this.known = known;
         KnownPayments.PartialSum summed = known.sumOf(block);
         this.accumulator = accumulator.plus(summed.sum());
@@ -47,8 +58,8 @@ final class BlockSpends {
     /** Validates transactions until they have {@code limit} inputs and outputs, and returns the violation, if any. */
     Optional<Invalid> advance(int limit) {
         List<Transaction> slice = transactions.subList(next, endOfSlice(limit));
-        unspent.findAhead(
-                slice.stream().flatMap(transaction -> transaction.spends().stream()).toList());
+        prefetchInputs(slice);
+        UtxoSource unspent = this::find;
         List<UtxoChange> unsummed = new ArrayList<>();
         for (Transaction transaction : slice) {
             TransactionVerdict verdict =
@@ -62,9 +73,10 @@ final class BlockSpends {
                                     Violation.INVALID_TRANSACTION,
                                     "%s: %s: %s".formatted(transaction.txid(), code, sentence)));
                 }
-                case TransactionVerdict.Valid(List<Utxo> spent, long fee) -> {
-                    List<UtxoChange> own = TransactionEffects.of(transaction, spent);
-                    unspent.apply(own);
+                case TransactionVerdict.Valid(List<Utxo> inputs, long fee) -> {
+                    List<UtxoChange> own = TransactionEffects.of(transaction, inputs);
+                    validated.put(transaction.txid(), transaction);
+                    inputs.forEach(input -> spent.add(input.outpoint()));
                     changes.addAll(own);
                     txids.add(transaction.txid());
                     if (!isSummed.test(next++)) {
@@ -76,6 +88,32 @@ final class BlockSpends {
         }
         accumulator = accumulator.apply(unsummed);
         return Optional.empty();
+    }
+
+    private void prefetchInputs(List<Transaction> slice) {
+        List<OutPoint> inputs = new ArrayList<>();
+        for (Transaction transaction : slice) {
+            for (OutPoint input : transaction.spends()) {
+                if (!validated.containsKey(input.txid())) {
+                    inputs.add(input);
+                }
+            }
+        }
+        before.prefetch(inputs);
+    }
+
+    /** Looks up an output in the UTXO set after the validated transactions. */
+    private Optional<Utxo> find(OutPoint outpoint) {
+        if (spent.contains(outpoint)) {
+            return Optional.empty();
+        }
+        Transaction parent = validated.get(outpoint.txid());
+        if (parent == null) {
+            return before.find(outpoint);
+        }
+        return Integer.compareUnsigned(outpoint.vout(), parent.outputs().size()) < 0
+                ? Optional.of(Utxo.of(outpoint, parent.outputs().get(outpoint.vout())))
+                : Optional.empty();
     }
 
     private int endOfSlice(int limit) {

@@ -15,6 +15,9 @@ public final class UtxoOverlay implements UtxoSource {
     /** Cached outputs that survive {@link #clear}, about 12 MB: the inputs of two full blocks, for their validation. */
     private static final int MAX_CACHED = 36_000;
 
+    /** More changes than this drop the whole cache: evicting them one by one would take over 10 ms. */
+    static final int MAX_EVICTED = 16_384;
+
     private final UtxoSource below;
     private final Function<OutPoint, Optional<Utxo>> findBelow;
     private Map<OutPoint, Optional<Utxo>> changed = new LinkedHashMap<>();
@@ -38,29 +41,26 @@ public final class UtxoOverlay implements UtxoSource {
         return found.computeIfAbsent(outpoint, findBelow);
     }
 
-    /** Prefetches these outputs in one batch. */
-    public void findAhead(List<OutPoint> outpoints) {
+    @Override
+    public void prefetch(List<OutPoint> outpoints) {
         index();
-        List<OutPoint> unknown =
-                outpoints.stream()
-                        .filter(outpoint ->
-                                !found.containsKey(outpoint) && !changed.containsKey(outpoint))
-                        .toList();
+        List<OutPoint> unknown = new ArrayList<>();
+        for (OutPoint outpoint : outpoints) {
+            if (!found.containsKey(outpoint) && !changed.containsKey(outpoint)) {
+                unknown.add(outpoint);
+            }
+        }
         List<Utxo> outputs = below.findAll(unknown);
         unknown.forEach(outpoint -> found.put(outpoint, Optional.empty()));
         outputs.forEach(utxo -> found.put(utxo.outpoint(), Optional.of(utxo)));
     }
 
-    @Override
-    public List<Utxo> findAll(List<OutPoint> outpoints) {
-        findAhead(outpoints);
-        return UtxoSource.super.findAll(outpoints);
-    }
-
     /** Applies the changes in order. The list must not change afterwards. */
     public void apply(List<UtxoChange> changes) {
-        for (UtxoChange change : changes) {
-            found.remove(change.utxo().outpoint());
+        if (changes.size() > MAX_EVICTED) {
+            found = new LinkedHashMap<>();
+        } else {
+            changes.forEach(change -> found.remove(change.utxo().outpoint()));
         }
         unindexed.add(changes);
     }

@@ -13,4 +13,7 @@ public interface UtxoSource {
     default List<Utxo> findAll(List<OutPoint> outpoints) {
         return outpoints.stream().flatMap(outpoint -> find(outpoint).stream()).toList();
     }
+
+    /** Hints that these outputs are about to be looked up, so that a cache can read them in one batch. */
+    default void prefetch(List<OutPoint> outpoints) {}
 }

@@ -88,8 +88,8 @@ public final class Bytes implements Comparable<Bytes> {
         return content[index];
     }
 
-    /** The first four bytes as a number. */
-    int head() {
+    /** Returns the first four bytes as a big-endian number, padded with zeros. */
+    public int head() {
         return head;
     }
 

@@ -17,6 +17,7 @@ import io.timecoin.node.masternode.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 class BlockRulesTest {
@@ -156,6 +157,27 @@ class BlockRulesTest {
 
         assertThat(sliced.advance(2)).isEmpty();
         assertThat(sliced.advance(2)).contains(check(STATE, block, only(coin)));
+    }
+
+    @Test
+    void onlyAnExistingOutputOfAnEarlierTransactionCanBeSpentAndOnlyOnce() {
+        Signer alice = TestKeys.signer("alice");
+        Utxo coin = coin(alice, 10_000_000);
+        Transaction parent = spend(alice, coin.outpoint(), 9_000_000);
+        IntFunction<Transaction> child =
+                vout -> spend(alice, new OutPoint(parent.txid(), vout), 8_000_000);
+        Transaction rival = spend(alice, new OutPoint(parent.txid(), 0), 7_000_000);
+
+        for (List<Transaction> spends :
+                List.of(
+                        List.of(parent, child.apply(1)),
+                        List.of(parent, child.apply(-1)),
+                        List.of(child.apply(0), parent),
+                        List.of(parent, child.apply(0), rival),
+                        List.of(parent, parent))) {
+            assertThat(((Invalid) check(STATE, blockOf(spends, 2_000_000), only(coin))).sentence())
+                    .contains("UNKNOWN_INPUT");
+        }
     }
 
     @Test

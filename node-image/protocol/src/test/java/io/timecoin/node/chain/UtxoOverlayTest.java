@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,32 @@ class UtxoOverlayTest {
 
         assertThat(overlay.findAll(List.of(COIN.outpoint()))).containsExactly(COIN);
         assertThat(reads).isOne();
+    }
+
+    @Test
+    void aPrefetchReadsOnlyWhatIsUnknownAndServesTheLookups() {
+        OutPoint missing = new OutPoint(Hash.ZERO, 2);
+        stored.put(COIN.outpoint(), COIN);
+
+        overlay.prefetch(List.of(COIN.outpoint()));
+        overlay.prefetch(List.of(COIN.outpoint(), missing));
+
+        assertThat(reads).isEqualTo(2);
+        assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+        assertThat(overlay.find(missing)).isEmpty();
+        assertThat(reads).isEqualTo(2);
+    }
+
+    @Test
+    void aLargeCommitLeavesNoSpentOutputInTheCache() {
+        stored.put(COIN.outpoint(), COIN);
+        assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+
+        overlay.apply(Collections.nCopies(UtxoOverlay.MAX_EVICTED + 1, new UtxoChange.Spent(COIN)));
+        stored.clear();
+        overlay.clear();
+
+        assertThat(overlay.find(COIN.outpoint())).isEmpty();
     }
 
     @Test

@@ -75,27 +75,7 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     private MemberSet decidedBy;
 
     /** The latest validation on top of the head, kept because consensus validates a block first and commits it later. */
-    private Optional<Validation> validation = Optional.empty();
-
-    /** The validation of one block, with its verdict once it is complete. */
-    private static final class Validation {
-        private final Block block;
-        private BlockRules.Check check;
-
-        Validation(Block block, BlockRules.Check check) {
-            this.block = block;
-            this.check = check;
-        }
-
-        Optional<BlockVerdict> advance(int limit) {
-            Optional<BlockVerdict> verdict = check.advance(limit);
-            if (verdict.isPresent()) {
-                // Also frees the working memory of the check, megabytes for a full block.
-                check = _ -> verdict;
-            }
-            return verdict;
-        }
-    }
+    private Optional<BlockValidation> validation = Optional.empty();
 
     public LocalChain(
             NodeSettings settings,
@@ -277,7 +257,10 @@ public final class LocalChain implements BlockSource, RecoveryChain {
                                     + utxo);
                 }
                 Membership next =
-                        membership.after(certified.block(), genesis.type(), genesis.admission());
+                        validation
+                                .filter(last -> last.isOf(certified.block()))
+                                .flatMap(BlockValidation::membership)
+                                .orElseGet(() -> membershipAfter(certified.block()));
                 Optional<Membership> changed =
                         Optional.of(next).filter(other -> !other.equals(membership));
                 head = after;
@@ -371,16 +354,21 @@ public final class LocalChain implements BlockSource, RecoveryChain {
         return validation(block, known).advance(Integer.MAX_VALUE).orElseThrow();
     }
 
-    private Validation validation(Block block, KnownPayments known) {
-        if (validation.filter(last -> last.block.equals(block)).isEmpty()) {
+    private BlockValidation validation(Block block, KnownPayments known) {
+        if (validation.filter(last -> last.isOf(block)).isEmpty()) {
             BlockRules blockRules = new BlockRules(genesis, transactionRules.under(rules()));
             validation =
                     Optional.of(
-                            new Validation(
+                            new BlockValidation(
                                     block,
-                                    blockRules.begin(head, membership, block, unspent, known)));
+                                    blockRules.begin(head, membership, block, unspent, known),
+                                    this::membershipAfter));
         }
         return validation.orElseThrow();
+    }
+
+    private Membership membershipAfter(Block block) {
+        return membership.after(block, genesis.type(), genesis.admission());
     }
 
     private void cache(CertifiedBlock certified) {
