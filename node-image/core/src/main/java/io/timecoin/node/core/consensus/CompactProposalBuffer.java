@@ -10,9 +10,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +29,14 @@ public final class CompactProposalBuffer {
     /** A rebuilt proposal and the connection on which its compact form arrived. */
     public record Rebuilt(ConnectionId from, BlockProposal proposal) {}
 
-    /** A proposal and its missing txids, of which only the first is rechecked after each event. */
-    private record Waiting(CompactProposal proposal, Deque<Hash> lacking) {}
+    /**
+     * A proposal that is being rebuilt.
+     *
+     * @param payments the leading payments that were found; only the next one is looked up after each event
+     * @param lacking the txids that were missing when it arrived
+     */
+    private record Waiting(
+            CompactProposal proposal, List<Transaction> payments, List<Hash> lacking) {}
 
     private final Function<Hash, Optional<Transaction>> mempool;
     private final Consumer<List<Hash>> fetch;
@@ -53,9 +57,10 @@ public final class CompactProposalBuffer {
 
     /** Adds a voter's proposal and fetches its missing payments. */
     public void add(ConnectionId from, CompactProposal proposal) {
-        Deque<Hash> lacking =
-                new ArrayDeque<>(proposal.txids().stream().filter(txid -> !isKnown(txid)).toList());
-        waiting.put(from, new Waiting(proposal, lacking));
+        List<Transaction> payments = new ArrayList<>();
+        List<Hash> lacking =
+                findPayments(proposal, payments).stream().filter(this::isMissing).toList();
+        waiting.put(from, new Waiting(proposal, payments, lacking));
         if (!lacking.isEmpty()) {
             fetchMissing();
         }
@@ -83,18 +88,16 @@ public final class CompactProposalBuffer {
             Waiting waits = entry.getValue();
             if (waits.proposal().outline().block().height() <= head) {
                 remove(from);
-            } else if (isComplete(waits.lacking())) {
+            } else if (findPayments(waits.proposal(), waits.payments()).isEmpty()) {
                 remove(from);
-                rebuild(from, waits.proposal()).ifPresent(rebuilt::add);
+                rebuild(from, waits.proposal(), waits.payments()).ifPresent(rebuilt::add);
             }
         }
         return rebuilt;
     }
 
-    /** Returns empty if a payment has left the mempool meanwhile; the leader resends its proposal. */
-    private Optional<Rebuilt> rebuild(ConnectionId from, CompactProposal proposal) {
-        List<Transaction> payments =
-                proposal.txids().stream().flatMap(txid -> mempool.apply(txid).stream()).toList();
+    private Optional<Rebuilt> rebuild(
+            ConnectionId from, CompactProposal proposal, List<Transaction> payments) {
         // A short message that repeats the txid of a large payment would expand to gigabytes.
         long bytes = payments.stream().mapToLong(Bincode::size).sum();
         if (bytes > BlockRules.MAX_BLOCK_BYTES) {
@@ -105,23 +108,31 @@ public final class CompactProposalBuffer {
                                     .formatted(bytes, BlockRules.MAX_BLOCK_BYTES)));
             return Optional.empty();
         }
-        return payments.size() == proposal.txids().size()
-                ? Optional.of(new Rebuilt(from, proposal.expand(payments)))
-                : Optional.empty();
+        return Optional.of(new Rebuilt(from, proposal.expand(payments)));
     }
 
-    private boolean isComplete(Deque<Hash> lacking) {
-        while (!lacking.isEmpty() && isKnown(lacking.element())) {
-            lacking.remove();
+    /** Appends the proposal's next payments up to the first missing one, and returns the txids from there on. */
+    private List<Hash> findPayments(CompactProposal proposal, List<Transaction> payments) {
+        List<Hash> txids = proposal.txids();
+        while (payments.size() < txids.size()) {
+            Optional<Transaction> next = mempool.apply(txids.get(payments.size()));
+            if (next.isEmpty()) {
+                break;
+            }
+            payments.add(next.get());
         }
-        return lacking.isEmpty();
+        return txids.subList(payments.size(), txids.size());
     }
 
-    private boolean isKnown(Hash txid) {
-        return mempool.apply(txid).isPresent();
+    private boolean isMissing(Hash txid) {
+        return mempool.apply(txid).isEmpty();
     }
 
     private void fetchMissing() {
-        fetch.accept(waiting.values().stream().flatMap(waits -> waits.lacking().stream()).toList());
+        fetch.accept(
+                waiting.values().stream()
+                        .flatMap(waits -> waits.lacking().stream())
+                        .filter(this::isMissing)
+                        .toList());
     }
 }

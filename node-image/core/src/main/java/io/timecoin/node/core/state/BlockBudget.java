@@ -3,7 +3,9 @@ package io.timecoin.node.core.state;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.Transaction;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Limits the transaction bytes in the blocks that this node proposes. A block must be delivered and validated well
@@ -80,6 +82,8 @@ public final class BlockBudget {
 
     /** Returns the binary size of a block's transactions, without the coinbase. */
     public static long bytes(Block block) {
-        return block.transactions().stream().skip(1).mapToLong(Bincode::size).sum();
+        List<Transaction> coinbase = block.transactions().stream().limit(1).toList();
+        return Bincode.size(block)
+                - Bincode.size(new Block(block.header(), coinbase, block.masternodeRewards()));
     }
 }

@@ -95,9 +95,15 @@ public final class Mempool {
         if (lastLookup.filter(last -> last.block().equals(block)).isPresent()) {
             return lastLookup.get().payments();
         }
-        List<Optional<PendingTransaction>> payments =
-                block.transactions().stream().skip(1).map(payment -> find(payment.txid())).toList();
-        if (!payments.contains(Optional.<PendingTransaction>empty())) {
+        List<Transaction> transactions = block.transactions();
+        List<Optional<PendingTransaction>> payments = new ArrayList<>(transactions.size());
+        boolean isComplete = true;
+        for (int i = 1; i < transactions.size(); i++) {
+            Optional<PendingTransaction> payment = find(transactions.get(i).txid());
+            payments.add(payment);
+            isComplete &= payment.isPresent();
+        }
+        if (isComplete) {
             lastLookup = Optional.of(new BlockLookup(block, payments));
         }
         return payments;

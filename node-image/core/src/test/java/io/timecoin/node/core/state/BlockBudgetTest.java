@@ -2,8 +2,17 @@ package io.timecoin.node.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.MasternodeReward;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +81,20 @@ class BlockBudgetTest {
     })
     void theFirstBlockAfterAStartIsAsLargeAsTheIntervalAllows(int seconds, long bytes) {
         assertThat(new BlockBudget(Duration.ofSeconds(seconds)).bytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void onlyThePaymentsOfABlockCount() {
+        Transaction coinbase = new Transaction(1, List.of(), List.of(), 0, 0);
+        Transaction payment =
+                new Transaction(1, List.of(), List.of(new TxOutput(1, Bytes.utf8("owner"))), 0, 0);
+        Block block =
+                new Block(
+                        new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0),
+                        List.of(coinbase, payment, payment),
+                        List.of(new MasternodeReward("owner", 1)));
+
+        assertThat(BlockBudget.bytes(block)).isEqualTo(2 * Bincode.size(payment));
     }
 
     @Test
