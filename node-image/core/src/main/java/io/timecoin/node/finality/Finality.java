@@ -97,7 +97,7 @@ public final class Finality {
         this.backPressure = new BackPressure(chain, pool);
         this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);
         this.outputs = new SpendableOutputs(chain, pool, locks);
-        UtxoSums sums = new UtxoSums(chain, pool, outputs);
+        UtxoSums sums = new UtxoSums(pool, outputs);
         this.contents = new MempoolView(chain, pool, stored, certificates, sums);
 
         this.handover =

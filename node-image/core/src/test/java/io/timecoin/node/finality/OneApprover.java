@@ -58,7 +58,6 @@ final class OneApprover {
     final Finality finality = restarted();
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
     private RuleSet inForce = RuleSet.FIRST;
-    private Duration untilNextSlot = Duration.ofMinutes(10);
 
     OneApprover() {
         createCoin();
@@ -109,10 +108,6 @@ final class OneApprover {
 
     UtxoSource unspent() {
         return outpoint -> Optional.ofNullable(unspent.get(outpoint));
-    }
-
-    void nextSlotIn(Duration time) {
-        untilNextSlot = time;
     }
 
     void activate(RuleSet next) {
@@ -287,11 +282,6 @@ final class OneApprover {
         @Override
         public RuleSet rules() {
             return inForce;
-        }
-
-        @Override
-        public Duration untilNextSlot() {
-            return untilNextSlot;
         }
 
         @Override

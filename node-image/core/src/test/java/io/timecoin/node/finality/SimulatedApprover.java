@@ -19,7 +19,6 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -322,11 +321,6 @@ final class SimulatedApprover implements FinalityChain {
     @Override
     public RuleSet rules() {
         return RuleSet.FIRST;
-    }
-
-    @Override
-    public Duration untilNextSlot() {
-        return Duration.ofMinutes(10);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.mempool.UtxoSums;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,14 +52,6 @@ class UtxoSumsTest {
     @Test
     void paymentsThatAreNotFinalAreNotSummed() {
         payments.forEach(payment -> step(new FinalityEvent.Submitted(0, payment)));
-
-        assertThat(summed(payments)).isEmpty();
-    }
-
-    @Test
-    void paymentsThatBecomeFinalJustBeforeASlotAreNotSummed() {
-        node.nextSlotIn(Duration.ofSeconds(2));
-        payments.forEach(this::certify);
 
         assertThat(summed(payments)).isEmpty();
     }

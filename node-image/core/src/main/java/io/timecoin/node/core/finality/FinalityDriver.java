@@ -146,11 +146,6 @@ public final class FinalityDriver implements FinalityChain {
         return mayApprove.getAsBoolean();
     }
 
-    @Override
-    public Duration untilNextSlot() {
-        return Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
-    }
-
     /** Returns the state machine, for queries about pending and final transactions. */
     public Finality state() {
         return finality;
@@ -217,7 +212,7 @@ public final class FinalityDriver implements FinalityChain {
     /** Selects the transactions for this node's block in a round. */
     public BlockContent includable(int round) {
         long rest = MEMBER_BYTES * (chain.membership().registered().size() + FIXED_PARTS);
-        Duration sinceSlot = untilNextSlot().negated();
+        Duration sinceSlot = Duration.between(genesis.slotTime(chain.height() + 1), step.now());
         long bytes = Math.min(budget.bytes(round, sinceSlot), BlockRules.MAX_BLOCK_BYTES - rest);
         return finality.contents().selectForBlock(step.now(), bytes, ancestorLimit.fitBlocks());
     }

@@ -4,7 +4,6 @@ import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.masternode.MemberSet;
-import java.time.Duration;
 import java.util.Optional;
 
 /** The view of the chain state that finality reads while it handles an event. */
@@ -40,7 +39,4 @@ public interface FinalityChain {
 
     /** Whether this node may approve payments now: it has caught up and has not lost any of its locks. */
     boolean mayApprove();
-
-    /** Returns the time until the next block's slot, which is negative once it has opened. */
-    Duration untilNextSlot();
 }

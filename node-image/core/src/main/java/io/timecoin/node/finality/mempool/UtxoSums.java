@@ -5,8 +5,6 @@ import io.timecoin.node.chain.KnownPayments.PartialSum;
 import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.chain.UtxoChange;
-import io.timecoin.node.finality.api.FinalityChain;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -21,11 +19,8 @@ import java.util.Optional;
  * contains most groups whole. A txid determines its payment's changes, so a sum never becomes stale.
  */
 public final class UtxoSums {
-    /** The changes that complete a group: under a millisecond of work. */
-    public static final int GROUP_CHANGES = 128;
-
-    /** Closer to a slot, and so with short intervals, too many groups would span two blocks and be summed twice. */
-    private static final Duration MIN_LEAD = Duration.ofSeconds(5);
+    /** The changes that complete a group. It is small, because a group that spans two blocks is summed twice. */
+    public static final int GROUP_CHANGES = 32;
 
     /** Payments that share a sum. Only they refer to it, so it is freed with the last of them. */
     static final class Group {
@@ -38,23 +33,20 @@ public final class UtxoSums {
         }
     }
 
-    private final FinalityChain chain;
     private final Mempool pool;
     private final SpendableOutputs outputs;
     private final List<PendingTransaction> ungrouped = new ArrayList<>();
     private final List<UtxoChange> changes = new ArrayList<>();
 
-    public UtxoSums(FinalityChain chain, Mempool pool, SpendableOutputs outputs) {
-        this.chain = chain;
+    public UtxoSums(Mempool pool, SpendableOutputs outputs) {
+
         this.pool = pool;
         this.outputs = outputs;
     }
 
-    /** Adds a payment that has just been certified, unless a slot is near or an earlier voter set had certified it too. */
+    /** Adds a payment that has just been certified, unless an earlier voter set had certified it too. */
     public void add(PendingTransaction certified) {
-        if (chain.untilNextSlot().compareTo(MIN_LEAD) < 0
-                || certified.group().isPresent()
-                || ungrouped.contains(certified)) {
+        if (certified.group().isPresent() || ungrouped.contains(certified)) {
             return;
         }
         TransactionEffects.of(certified.transaction(), outputs::available)
