@@ -158,7 +158,8 @@ public final class BatchWriter {
         put(commit.block().certificate());
         putIndex();
         if (prepared.isEmpty()) {
-            CommitWriter.putBlock(writes, block, commit.changes());
+            CommitWriter.putBlock(writes, block);
+            CommitWriter.putOutputs(writes, block, commit.changes());
         }
         commit.membership()
                 .ifPresent(changed -> CommitWriter.putMembership(writes, block, changed));

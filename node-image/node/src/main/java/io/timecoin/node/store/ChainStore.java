@@ -130,7 +130,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Returns a task that encodes the next block's rows, so that {@link #write} of its commit is brief. Call it on the
+     * Returns a task that stores the next block and encodes its other rows, so that {@link #write} of its commit is brief. Call it on the
      * writing thread, and run the task on another. The commit has the same result whether or not the task has run.
      */
     public Runnable prepareCommit(Block block, List<UtxoChange> changes) {
@@ -159,8 +159,15 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         if (height < 0) {
             return Optional.empty();
         }
+        Optional<CommitCertificate> certificate = certificate(height);
+        // The block above the head may be stored ahead of its commit.
+        if (certificate.isEmpty() && height > height()) {
+            return Optional.empty();
+        }
         return ledger.block(height)
-                .map(block -> new CertifiedBlock(block, existingCertificate(height)));
+                .map(block ->
+                        new CertifiedBlock(
+                                block, certificate.orElseGet(() -> existingCertificate(height))));
     }
 
     /** Returns the height of the block with this hash, even if the block was pruned. */

@@ -14,7 +14,7 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowWriter;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,28 +46,40 @@ public final class CommitWriter {
         putIndex(block, changes, pages);
     }
 
-    /** Adds the rows of a new head that depend on nothing in the store: the block, its UTXO changes and undo data. */
-    static void putBlock(RowWriter writes, Block block, List<UtxoChange> changes) {
+    static void putBlock(RowWriter writes, Block block) {
         writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
-        putOutputs(writes, block, changes);
     }
 
-    private static void putOutputs(RowWriter writes, Block block, List<UtxoChange> changes) {
+    /** Adds a block's UTXO changes and undo data, which depend on nothing in the store. */
+    static void putOutputs(RowWriter writes, Block block, List<UtxoChange> changes) {
         List<Utxo> spent = new ArrayList<>();
-        List<OutputRow> rows = new ArrayList<>(changes.size());
+
         for (UtxoChange change : changes) {
-            rows.add(new OutputRow(change));
+
             if (change instanceof UtxoChange.Spent(Utxo utxo)) {
                 spent.add(utxo);
             }
         }
-        // RocksDB inserts sorted keys faster. The sort is stable, so a spend still follows its
-        // output.
-        rows.sort(Comparator.comparing(OutputRow::key));
-        rows.forEach(row -> row.writeTo(writes));
+        for (long entry : byTxid(changes)) {
+            putOutput(writes, changes.get((int) entry));
+        }
         if (!spent.isEmpty()) {
             writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
         }
+    }
+
+    /**
+     * Sorts the changes by the first bytes of their txids, because RocksDB inserts sorted keys faster. The low half of each entry is
+     * the index of a change, so a spend still follows its output.
+     */
+    private static long[] byTxid(List<UtxoChange> changes) {
+        long[] entries = new long[changes.size()];
+        for (int i = 0; i < entries.length; i++) {
+            long prefix = changes.get(i).utxo().outpoint().txid().bytes().head();
+            entries[i] = (prefix << Integer.SIZE) | i;
+        }
+        Arrays.sort(entries);
+        return entries;
     }
 
     /** Adds the membership after a block that changes it. */
@@ -110,22 +122,17 @@ public final class CommitWriter {
     public static void create(RowWriter writes, List<Utxo> outputs) {
         for (Utxo output : outputs) {
             UtxoChange change = new UtxoChange.Created(output);
-            new OutputRow(change).writeTo(writes);
+            putOutput(writes, change);
             putOwner(writes, change);
         }
     }
 
-    private record OutputRow(Bytes key, UtxoChange change) {
-        OutputRow(UtxoChange change) {
-            this(Bincode.encode(change.utxo().outpoint()), change);
-        }
-
-        void writeTo(RowWriter writes) {
-            switch (change) {
-                case UtxoChange.Created(Utxo utxo) ->
-                        writes.put(Column.UTXOS, key, Bincode.encode(utxo));
-                case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, key);
-            }
+    private static void putOutput(RowWriter writes, UtxoChange change) {
+        Bytes key = Bincode.encode(change.utxo().outpoint());
+        switch (change) {
+            case UtxoChange.Created(Utxo utxo) ->
+                    writes.put(Column.UTXOS, key, Bincode.encode(utxo));
+            case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, key);
         }
     }
 

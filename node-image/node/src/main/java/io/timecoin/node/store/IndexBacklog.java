@@ -4,6 +4,7 @@ import io.timecoin.node.chain.BincodeReader;
 import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
@@ -25,8 +26,8 @@ import java.util.stream.IntStream;
 
 /**
  * Defers writing the index rows of the newest block. They are most of a block's rows and no vote needs them, so the
- * event loop leaves them to {@link Housekeeping}. An index read, the next commit or the next startup writes them first
- * if they are still pending. Thread-safe.
+ * event loop leaves them to {@link Housekeeping}. A client's query, the next commit or the next startup writes them
+ * first if they are still pending; the admission of a payment reads the {@link #pending} block instead. Thread-safe.
  */
 final class IndexBacklog {
     /** Minimum transaction count at which a block's index is worth a separate synced write. */
@@ -42,6 +43,14 @@ final class IndexBacklog {
     record Entry(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
         boolean isLarge() {
             return block.transactions().size() >= MIN_TRANSACTIONS;
+        }
+
+        /** Whether the block has this transaction. Unless the block came by sync, only its coinbase lacks a page. */
+        boolean contains(Hash txid) {
+            List<Transaction> all = block.transactions();
+            List<Transaction> unpaged = pages.size() == all.size() - 1 ? all.subList(0, 1) : all;
+            return pages.containsKey(txid)
+                    || unpaged.stream().anyMatch(one -> one.txid().equals(txid));
         }
 
         /**
@@ -79,7 +88,7 @@ final class IndexBacklog {
     }
 
     private final Database database;
-    private Optional<Entry> waiting = Optional.empty();
+    private volatile Optional<Entry> waiting = Optional.empty();
 
     /** True from before a commit is visible until its block is indexed. */
     private volatile boolean isBehind;
@@ -145,8 +154,7 @@ final class IndexBacklog {
 
     /** Runs a write that may leave its last block unindexed. */
     void commit(Supplier<Optional<Entry>> write) {
-        exclusively(() -> {
-            writePending();
+        betweenCommits(() -> {
             isBehind = true;
             commits.incrementAndGet();
             waiting = write.get();
@@ -155,6 +163,19 @@ final class IndexBacklog {
         if (isBehind) {
             listener.run();
         }
+    }
+
+    /** Indexes the pending block and then runs the work, while no block is committed. */
+    void betweenCommits(Runnable work) {
+        exclusively(() -> {
+            writePending();
+            work.run();
+        });
+    }
+
+    /** Returns the block that is not indexed yet. If there is one, the index has all blocks below it. */
+    Optional<Entry> pending() {
+        return waiting;
     }
 
     /** Returns when every block that was visible before the call is indexed. */

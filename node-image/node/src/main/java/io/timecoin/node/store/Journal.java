@@ -16,6 +16,8 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.error.StoreException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,11 @@ final class Journal {
     private final SequencedMap<Hash, RowValue<FinalityCertificate>> unsealed =
             new LinkedHashMap<>();
     private final SequencedMap<Hash, RowValue<Long>> pages = new LinkedHashMap<>();
+
+    /** What the last block decided and the maps still hold; see {@link #removeDecided}. */
+    private Iterator<Hash> decidedTxids = Collections.emptyIterator();
+
+    private Iterator<OutPoint> decidedSpends = Collections.emptyIterator();
     private long transactionBytes;
     private long lastRow;
     private long deletedBelow;
@@ -83,6 +90,7 @@ final class Journal {
                                     row.value(),
                                     JournalCodec::decode);
                     entries.forEach(entry -> journal.apply(entry, number));
+                    journal.removeAllDecided();
                 });
         return journal;
     }
@@ -120,14 +128,45 @@ final class Journal {
                 }
             }
             case JournalEntry.Decided(List<Hash> txids, List<OutPoint> spent) -> {
-                txids.forEach(pages::remove);
-                txids.forEach(this::removeTransaction);
-                for (OutPoint outpoint : spent) {
-                    valueOf(locks.remove(outpoint))
-                            .ifPresent(lock -> removeTransaction(lock.txid()));
-                }
+                removeAllDecided();
+                decidedTxids = txids.iterator();
+                decidedSpends = spent.iterator();
             }
         }
+    }
+
+    /**
+     * Removes this many txids and outpoints that the last block decided from memory. A full block's would delay its commit by over
+     * 20 ms, so the following writes share them. A lookup that could see the difference removes all first.
+     */
+    synchronized void removeDecided(int limit) {
+        int left = limit;
+        for (; left > 0 && decidedTxids.hasNext(); left--) {
+            Hash txid = decidedTxids.next();
+            pages.remove(txid);
+            removeTransaction(txid);
+        }
+        for (; left > 0 && decidedSpends.hasNext(); left--) {
+            valueOf(locks.remove(decidedSpends.next()))
+                    .ifPresent(lock -> removeTransaction(lock.txid()));
+        }
+        if (!decidedSpends.hasNext() && !decidedTxids.hasNext()) {
+            // An iterator retains its list.
+            decidedTxids = Collections.emptyIterator();
+            decidedSpends = Collections.emptyIterator();
+        }
+    }
+
+    private void removeAllDecided() {
+        removeDecided(Integer.MAX_VALUE);
+    }
+
+    private <K, V> Optional<V> findUndecided(Map<K, RowValue<V>> map, K key) {
+        if (!map.containsKey(key)) {
+            return Optional.empty();
+        }
+        removeAllDecided();
+        return valueOf(map.get(key));
     }
 
     private void removeTransaction(Hash txid) {
@@ -139,6 +178,7 @@ final class Journal {
 
     /** Removes and returns the contents of the rows below this one. */
     synchronized Evicted evictBelow(long row) {
+        removeAllDecided();
         evictions++;
         Evicted evicted =
                 new Evicted(
@@ -192,15 +232,16 @@ final class Journal {
     }
 
     synchronized Optional<OutputLock> lock(OutPoint outpoint) {
-        return valueOf(locks.get(outpoint));
+        return findUndecided(locks, outpoint);
     }
 
     synchronized Optional<Transaction> transaction(Hash txid) {
-        return valueOf(transactions.get(txid));
+        return findUndecided(transactions, txid);
     }
 
     /** Returns the transactions, oldest first. */
     synchronized List<Transaction> transactions() {
+        removeAllDecided();
         return transactions.values().stream().map(RowValue::value).toList();
     }
 
@@ -218,7 +259,7 @@ final class Journal {
         return unsealed.size();
     }
 
-    /** The page with the certificate of a transaction. */
+    /** The page with the certificate of a transaction, which may be in the last block. */
     synchronized Optional<Long> page(Hash txid) {
         return valueOf(pages.get(txid));
     }

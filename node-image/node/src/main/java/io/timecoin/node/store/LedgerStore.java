@@ -261,7 +261,13 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public Optional<FinalityCertificate> certificate(Hash txid) {
         return pendingCertificate(txid)
-                .or(() -> index().page(txid).flatMap(page -> certificatePages.find(page, txid)));
+                .or(() -> pageInBlock(txid).flatMap(page -> certificatePages.find(page, txid)));
+    }
+
+    private Optional<Long> pageInBlock(Hash txid) {
+        return backlog.pending()
+                .map(head -> Optional.ofNullable(head.pages().get(txid)).or(() -> index.page(txid)))
+                .orElseGet(() -> index().page(txid));
     }
 
     @Override
@@ -330,7 +336,13 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public boolean isInBlock(Hash txid) {
-        return location(txid).isPresent();
+        return backlog.pending()
+                .map(head ->
+                        head.contains(txid)
+                                || oldIndex.location(txid)
+                                        .or(() -> index.location(txid))
+                                        .isPresent())
+                .orElseGet(() -> location(txid).isPresent());
     }
 
     @Override

@@ -6,9 +6,9 @@ import io.timecoin.node.store.db.RowWriter;
 import java.util.List;
 
 /**
- * The part of a block's commit that was computed off the event loop. Nothing of it is on disk.
+ * The part of a block's commit that was computed off the event loop. Only the block itself is on disk.
  *
- * @param rows a batch with the rows of {@link CommitWriter#putBlock}, to which the commit adds the rest
+ * @param rows a batch with the rows of {@link CommitWriter#putOutputs}, to which the commit adds the rest
  */
 record PreparedCommit(Hash block, RowWriter rows, JournalRelease release) {
     /** Whether this is for the first block that a batch commits. */

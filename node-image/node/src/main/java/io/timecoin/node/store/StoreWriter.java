@@ -100,14 +100,24 @@ final class StoreWriter {
         long evictions = journal.evictions();
         return () ->
                 database.whileOpen(() -> {
-                    backlog.catchUp();
+                    backlog.betweenCommits(() -> writeAhead(store, block));
                     JournalRelease release =
                             new JournalRelease(block, journal, database.rows(), evictions);
                     RowWriter rows = database.newBatch();
-                    CommitWriter.putBlock(rows, block, changes);
+                    CommitWriter.putOutputs(rows, block, changes);
                     keep(new PreparedCommit(block.hash(), rows, release));
                     return block;
                 });
+    }
+
+    /**
+     * Stores a block before its commit, which is then a third shorter. The row means nothing without a certificate, and any commit of
+     * that height replaces it, so it must not be written after one.
+     */
+    private void writeAhead(ChainStore store, Block block) {
+        if (block.height() > store.height()) {
+            database.write(writes -> CommitWriter.putBlock(writes, block));
+        }
     }
 
     private synchronized void keep(PreparedCommit commit) {

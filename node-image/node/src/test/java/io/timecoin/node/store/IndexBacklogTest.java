@@ -72,6 +72,31 @@ class IndexBacklogTest {
     }
 
     @Test
+    void theAdmissionOfAPaymentDoesNotWaitForTheIndex() {
+        Transaction older = commit().getFirst();
+        Transaction newest = commit().getFirst();
+        Transaction coinbase =
+                store.existingBlock(store.height()).block().transactions().getFirst();
+        Transaction unknown = payments.pay(1).getFirst();
+
+        for (Transaction asked : List.of(older, newest, coinbase, unknown)) {
+            assertThat(store.ledger().isInBlock(asked.txid())).isEqualTo(!asked.equals(unknown));
+            assertThat(store.ledger().certificate(asked.txid()))
+                    .isEqualTo(reference.ledger().certificate(asked.txid()));
+        }
+        assertThat(isUnindexed(directory.resolve("data"))).isTrue();
+    }
+
+    @Test
+    void aPaymentWithoutACertificateIsFoundInTheUnindexedBlock() {
+        List<Transaction> synced = payments.pay(PAYMENTS);
+        write(List.of(payments.commit(synced)));
+
+        assertThat(synced).allMatch(payment -> store.ledger().isInBlock(payment.txid()));
+        assertThat(isUnindexed(directory.resolve("data"))).isTrue();
+    }
+
+    @Test
     void aStartAfterAKillIndexesTheNewestBlock() throws IOException {
         commit();
         commit();

@@ -2,8 +2,11 @@ package io.timecoin.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,7 +120,42 @@ class PreparedCommitTest {
             assertThat(restarted.verify()).isEqualTo(reference.height() + 1);
             assertThat(answers(restarted)).isEqualTo(answers(reference));
             assertThat(restarted.ledger().pending()).containsAll(paid);
+            assertThat(List.of(store, restarted))
+                    .allMatch(asked -> asked.block(reference.height() + 1).isEmpty());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anotherBlockOfTheSameHeightReplacesThePreparedOne(boolean isPreparedLate)
+            throws IOException {
+        migrate();
+        finalizePayments(paid);
+        Write.Commit commit = payments.commit(paid);
+        Block block = commit.block().block();
+        BlockHeader header = block.header();
+        Block abandoned =
+                new Block(
+                        new BlockHeader(
+                                header.version(),
+                                header.height(),
+                                header.previousHash(),
+                                Hash.ZERO,
+                                0,
+                                0),
+                        List.of(),
+                        List.of());
+        Runnable preparation = store.prepareCommit(abandoned, List.of());
+
+        if (!isPreparedLate) {
+            preparation.run();
+        }
+        write(List.of(commit));
+        if (isPreparedLate) {
+            preparation.run();
+        }
+
+        assertSameAlsoAfterAKill();
     }
 
     private Write.Commit prepared() {

@@ -38,6 +38,9 @@ final class DatabaseOptions implements AutoCloseable {
     /** Bytes per column family: a few seconds of peak load, so that most locks are released before they are flushed. */
     static final long WRITE_BUFFER = 4L << 20;
 
+    /** Buffers per column family. All writes stop while that many await a flush, and a full block fills two in a row. */
+    private static final int WRITE_BUFFERS = 3;
+
     /** Total bytes across column families, above which the largest buffer is flushed. */
     private static final long ALL_WRITE_BUFFERS = 10L << 20;
 
@@ -167,6 +170,7 @@ final class DatabaseOptions implements AutoCloseable {
         } else {
             column.setMaxBytesForLevelBase(LEVEL_BASE_BYTES)
                     .setMaxBytesForLevelMultiplier(LEVEL_MULTIPLIER)
+                    .setMaxWriteBufferNumber(WRITE_BUFFERS)
                     .setArenaBlockSize(ARENA_BLOCK_BYTES)
                     .setTargetFileSizeBase(FILE_BYTES)
                     // Most lookups for a payment (lock, certificate) miss.
