@@ -36,7 +36,6 @@ import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -262,11 +261,6 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     @Override
     public RuleSet rules() {
         return RuleSet.FIRST;
-    }
-
-    @Override
-    public Duration untilNextSlot() {
-        return Duration.ofMinutes(10);
     }
 
     @Override

@@ -246,7 +246,7 @@ public final class Node implements AutoCloseable {
                         setup.role() != NodeRole.POD),
                 rpc.methods(),
                 rpc.callsPerSecond(),
-                HttpLimits.DEFAULT.allowingCallsOf(NodeQueries.callTimeout(setup.genesis())),
+                HttpLimits.DEFAULT,
                 setup.rpcCredentials()::certificate);
     }
 

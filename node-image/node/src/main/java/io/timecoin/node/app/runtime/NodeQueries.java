@@ -46,28 +46,8 @@ record NodeQueries(
         RecoveryRequests recoveryRequests,
         Inbox inbox)
         implements NodeQuery {
-    /** Lower bound of the call timeout; a tick takes milliseconds, or a few hundred on a slow disk. */
-    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(2);
-
-    /** Below the 15 s timeout of this project's clients. */
-    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(12);
-
-    /** The call timeout is the block interval divided by this. */
-    private static final int INTERVAL_DIVISOR = 50;
-
-    /**
-     * Returns how long a call waits for the event loop before it fails with BUSY. Long intervals produce full blocks,
-     * which occupy the loop for seconds, and a call should wait for the commit rather than fail.
-     */
-    static Duration callTimeout(Duration blockInterval) {
-        long millis = blockInterval.toMillis() / INTERVAL_DIVISOR;
-        return Duration.ofMillis(
-                Math.clamp(millis, MIN_TIMEOUT.toMillis(), MAX_TIMEOUT.toMillis()));
-    }
-
-    static Duration callTimeout(Genesis genesis) {
-        return callTimeout(Duration.ofSeconds(genesis.blockIntervalSeconds()));
-    }
+    /** How long a call waits for the event loop before it fails with BUSY. A full block's longest step takes a tenth of it. */
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
     public Optional<String> housekeepingFailure() {
@@ -121,7 +101,7 @@ record NodeQueries(
 
     @Override
     public Submitted submit(Transaction transaction) {
-        return submissions.submit(transaction, callTimeout(setup.genesis()));
+        return submissions.submit(transaction, CALL_TIMEOUT);
     }
 
     @Override
@@ -169,7 +149,7 @@ record NodeQueries(
     @Override
     public RecoveryAnswer recover(RecoveryRequest request) throws InterruptedException {
         return recoveryRequests
-                .submit(request, inbox::add, callTimeout(setup.genesis()))
+                .submit(request, inbox::add, CALL_TIMEOUT)
                 .orElseThrow(() ->
                         new NodeUnavailableException("the node is busy or stopping; try again"));
     }
@@ -190,7 +170,7 @@ record NodeQueries(
 
     private <T> T query(Supplier<T> question) throws InterruptedException {
         try {
-            return loop.query(question, callTimeout(setup.genesis()));
+            return loop.query(question, CALL_TIMEOUT);
         } catch (TimeoutException e) {
             throw new NodeUnavailableException("the node is busy or stopping; try again");
         }

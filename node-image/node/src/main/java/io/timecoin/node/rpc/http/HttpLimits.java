@@ -25,8 +25,6 @@ public record HttpLimits(
         long memoryBytes,
         Duration requestTimeout,
         Duration answerTimeout) {
-    /** Time for the rest of a call's work, after its wait for the node. */
-    private static final Duration ANSWER_MARGIN = Duration.ofSeconds(2);
 
     /**
      * The production limits. Calls and WebSockets: a load generator, an explorer and a few wallets together. Reads: an
@@ -45,22 +43,6 @@ public record HttpLimits(
                     32 << 20,
                     Duration.ofSeconds(40),
                     Duration.ofSeconds(5));
-
-    /** Returns these limits with a response timeout long enough for the given call timeout. */
-    public HttpLimits allowingCallsOf(Duration callTimeout) {
-        Duration needed = callTimeout.plus(ANSWER_MARGIN);
-        return needed.compareTo(answerTimeout) <= 0
-                ? this
-                : new HttpLimits(
-                        calls,
-                        reads,
-                        spare,
-                        webSockets,
-                        bodyBytes,
-                        memoryBytes,
-                        requestTimeout,
-                        needed);
-    }
 
     /** Returns the maximum number of plain HTTP connections. */
     int connections() {
