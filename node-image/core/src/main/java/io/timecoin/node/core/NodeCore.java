@@ -46,8 +46,10 @@ import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.GenesisMessage;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
 import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -218,6 +220,22 @@ public final class NodeCore {
         }
         advance();
         return step.end();
+    }
+
+    /** Reads the outputs that upcoming events will need in one batch, between two steps. No step's result depends on it. */
+    public void prefetch(List<NodeEvent> upcoming) {
+        chain.beginStep();
+        List<Transaction> payments = new ArrayList<>();
+        for (NodeEvent event : upcoming) {
+            if (event instanceof NodeEvent.Submitted(_, Transaction payment)) {
+                payments.add(payment);
+            } else if (event
+                    instanceof
+                    NodeEvent.Peers(PeerEvent.MessageReceived(_, TransactionBroadcast gossip))) {
+                payments.add(gossip.transaction());
+            }
+        }
+        finality.state().prefetch(payments);
     }
 
     /** Returns the node's status at the given time. */

@@ -174,6 +174,11 @@ public final class Finality {
         return step.end();
     }
 
+    /** Hints that these payments are about to arrive; see {@link SpendableOutputs#prefetch}. */
+    public void prefetch(List<Transaction> payments) {
+        outputs.prefetch(payments);
+    }
+
     /** Returns a read-only view of the mempool, for building blocks, voting on them and answering queries. */
     public MempoolView contents() {
         return contents;

@@ -56,6 +56,7 @@ final class OneApprover {
     private final List<List<Integer>> sets = new ArrayList<>(List.of(List.of(0, 1, 2, 3)));
     final MemoryFinalityStore disk = new MemoryFinalityStore();
     final Finality finality = restarted();
+    final List<OutPoint> prefetched = new ArrayList<>();
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
     private RuleSet inForce = RuleSet.FIRST;
 
@@ -107,7 +108,17 @@ final class OneApprover {
     }
 
     UtxoSource unspent() {
-        return outpoint -> Optional.ofNullable(unspent.get(outpoint));
+        return new UtxoSource() {
+            @Override
+            public Optional<Utxo> find(OutPoint outpoint) {
+                return Optional.ofNullable(unspent.get(outpoint));
+            }
+
+            @Override
+            public void prefetch(List<OutPoint> outpoints) {
+                prefetched.addAll(outpoints);
+            }
+        };
     }
 
     void activate(RuleSet next) {

@@ -156,18 +156,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     @Override
     public Optional<CertifiedBlock> block(long height) {
-        if (height < 0) {
-            return Optional.empty();
-        }
-        Optional<CommitCertificate> certificate = certificate(height);
         // The block above the head may be stored ahead of its commit.
-        if (certificate.isEmpty() && height > height()) {
+        if (height < 0 || height > height()) {
             return Optional.empty();
         }
         return ledger.block(height)
-                .map(block ->
-                        new CertifiedBlock(
-                                block, certificate.orElseGet(() -> existingCertificate(height))));
+                .map(block -> new CertifiedBlock(block, existingCertificate(height)));
     }
 
     /** Returns the height of the block with this hash, even if the block was pruned. */

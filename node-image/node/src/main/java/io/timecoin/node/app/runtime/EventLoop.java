@@ -34,6 +34,7 @@ final class EventLoop {
 
     private final Timers<NodeTimer> timers = new Timers<>();
     private final StateMachine machine;
+    private final Consumer<List<NodeEvent>> prefetch;
     private final Consumer<List<Write>> store;
     private final Consumer<List<NodeAction>> acts;
     private final Inbox inbox;
@@ -57,16 +58,19 @@ final class EventLoop {
     }
 
     /**
+     * @param prefetch is told of queued events before the state machine handles them
      * @param store writes a batch and returns once it is on disk
      * @param acts performs the externally visible effects of a tick, together and in order
      */
     EventLoop(
             StateMachine machine,
+            Consumer<List<NodeEvent>> prefetch,
             Consumer<List<Write>> store,
             Consumer<List<NodeAction>> acts,
             Inbox inbox,
             LoopClock clock) {
         this.machine = machine;
+        this.prefetch = prefetch;
         this.store = store;
         this.acts = acts;
         this.inbox = inbox;
@@ -141,7 +145,7 @@ final class EventLoop {
                 case Inbox.Entry.Query(FutureTask<?> task) -> questions.add(task);
             }
             boolean isOver = stopping || taken == MAX_TICK_EVENTS || clock.nanoTime() - end >= 0;
-            entry = isOver ? null : inbox.poll();
+            entry = isOver ? null : next();
         }
         // Last, so that a payment and the approval that its timer signs share a write and a packet.
         for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
@@ -149,6 +153,14 @@ final class EventLoop {
         }
         perform(effects);
         questions.forEach(FutureTask::run);
+    }
+
+    private Inbox.@Nullable Entry next() {
+        List<NodeEvent> upcoming = inbox.lookAhead();
+        if (!upcoming.isEmpty()) {
+            prefetch.accept(upcoming);
+        }
+        return inbox.poll();
     }
 
     /** Arms an event's timers and collects its effects. A commit performs them at once: the next event reads the block from the store. */

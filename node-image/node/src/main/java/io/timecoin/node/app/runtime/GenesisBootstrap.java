@@ -84,6 +84,7 @@ public final class GenesisBootstrap {
             new EventLoop(
                             search::step,
                             _ -> {},
+                            _ -> {},
                             acts -> {
                                 gateway.perform(acts);
                                 acts.forEach(act -> report(act, log));

@@ -2,6 +2,9 @@ package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.core.event.NodeEvent;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,6 +21,12 @@ final class Inbox {
 
     /** Queue size at which reads resume, low enough to prevent flapping. */
     static final int RESUME_AT = 1_024;
+
+    /** Queue size from which a batch read is cheaper than single ones. */
+    static final int MIN_LOOK_AHEAD = 4;
+
+    /** Entries that one {@link #lookAhead} covers: a tick's worth. */
+    static final int MAX_LOOK_AHEAD = 256;
 
     /** A unit of work for the event loop. */
     sealed interface Entry {
@@ -38,6 +47,9 @@ final class Inbox {
     private final Runnable pause;
     private final Runnable resume;
     private boolean paused;
+
+    /** How many of the leading entries {@link #lookAhead} has covered. */
+    private int seenAhead;
 
     /** Both callbacks run under a lock and must not block. */
     Inbox(Runnable pause, Runnable resume) {
@@ -77,6 +89,25 @@ final class Inbox {
         return Duration.ofNanos(oldest == null ? 0 : System.nanoTime() - oldest.sinceNanos());
     }
 
+    /**
+     * Returns the events that are next in line, without removing them. It returns each at most once, and none while few are queued. Only the
+     * polling thread may call it.
+     */
+    List<NodeEvent> lookAhead() {
+        if (seenAhead > 0 || queue.size() < MIN_LOOK_AHEAD) {
+            return List.of();
+        }
+        List<NodeEvent> events = new ArrayList<>();
+        for (Iterator<Queued> next = queue.iterator();
+                seenAhead < MAX_LOOK_AHEAD && next.hasNext();
+                seenAhead++) {
+            if (next.next().entry() instanceof Entry.Event(NodeEvent event, _)) {
+                events.add(event);
+            }
+        }
+        return events;
+    }
+
     /** Returns the next entry, or null if the queue is empty. */
     @Nullable Entry poll() {
         return taken(queue.poll());
@@ -88,6 +119,7 @@ final class Inbox {
     }
 
     private @Nullable Entry taken(@Nullable Queued queued) {
+        seenAhead = Math.max(0, seenAhead - 1);
         if (queue.size() <= RESUME_AT) {
             updateBackpressure();
         }

@@ -141,6 +141,7 @@ public final class Node implements AutoCloseable {
         EventLoop loop =
                 new EventLoop(
                         timed.timeSteps(core(core, metrics)),
+                        core::prefetch,
                         timed.timeWrites(store::write),
                         new ActionPerformer(
                                 gateway,

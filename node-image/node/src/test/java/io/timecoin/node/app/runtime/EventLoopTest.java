@@ -27,12 +27,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,12 +63,18 @@ class EventLoopTest {
                 }
             };
 
+    private final List<NodeEvent> prefetched = new CopyOnWriteArrayList<>();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private Function<NodeEvent, List<NodeEffect>> machine = event -> List.of();
     private final Inbox inbox = new Inbox(() -> done.add("pause"), () -> done.add("resume"));
     private final EventLoop loop =
             new EventLoop(
-                    (event, now) -> machine.apply(event), done::add, done::addAll, inbox, clock);
+                    (event, now) -> machine.apply(event),
+                    prefetched::addAll,
+                    done::add,
+                    done::addAll,
+                    inbox,
+                    clock);
     private final Thread owner =
             Thread.ofPlatform()
                     .uncaughtExceptionHandler((_, e) -> failure.set(e))
@@ -232,6 +240,23 @@ class EventLoopTest {
     }
 
     @Test
+    void queuedEventsArePrefetchedOnceAndBeforeTheyAreHandled() throws Exception {
+        List<NodeEvent> queued =
+                LongStream.range(0, 2L * Inbox.MAX_LOOK_AHEAD)
+                        .mapToObj(EventLoopTest::closed)
+                        .toList();
+        queued.forEach(inbox::add);
+        start(event ->
+                event instanceof NodeEvent.Peers && prefetched.contains(event)
+                        ? List.of(DIAL)
+                        : List.of());
+
+        awaitDone(queued.size() - 1);
+
+        assertThat(prefetched).isEqualTo(queued.subList(1, queued.size()));
+    }
+
+    @Test
     void aTimerThatAnEventArmsWithoutDelaySharesItsWrite() throws Exception {
         inbox.add(closed(1));
         start(event ->
@@ -330,6 +355,7 @@ class EventLoopTest {
         EventLoop failing =
                 new EventLoop(
                         (event, now) -> List.of(DIAL, persist("votes")),
+                        _ -> {},
                         batch -> {
                             throw new IllegalStateException("disk full");
                         },
