@@ -30,7 +30,7 @@ class LargeBlocksTest {
     private static final int SLICES = 4;
 
     /** Two payments with this many outputs fill a slice. */
-    private static final int OUTPUTS = 275;
+    private static final int OUTPUTS = 800;
 
     /** Each node once for each time that it paused. */
     private final List<VirtualNode> pauses = new ArrayList<>();
@@ -38,6 +38,8 @@ class LargeBlocksTest {
     private Consumer<VirtualNode> atFirstPause = _ -> {};
     private final Set<VirtualNode> preparing = new HashSet<>();
     private Consumer<VirtualNode> atFirstPreparation = _ -> {};
+    private final List<Long> pausedCommits = new ArrayList<>();
+    private Consumer<VirtualNode> atPausedCommit = _ -> {};
     private final List<VirtualNode> syncs = new ArrayList<>();
     private final VirtualNetwork network =
             new Simulation(1, List.of(this::performed))
@@ -108,6 +110,35 @@ class LargeBlocksTest {
     }
 
     @Test
+    void onlyTheBlockWithPaymentsPausesBeforeItsCommit() {
+        awaitBlock();
+        network.await(
+                INTERVAL.multipliedBy(2),
+                () -> network.reached(height + 1),
+                "an empty block follows");
+
+        assertThat(pausedCommits).isEqualTo(Collections.nCopies(4, height));
+    }
+
+    @Test
+    void theBlockIsCommittedAfterEachNodeHasCrashedInThePause() {
+        atPausedCommit =
+                node -> {
+                    if (node.incarnation() == 1) {
+                        assertThat(node.height()).isLessThan(height);
+                        node.crash();
+                        network.start(node);
+                    }
+                };
+
+        awaitBlock();
+
+        assertThat(network.nodes())
+                .filteredOn(node -> node.incarnation() > 1)
+                .hasSizeGreaterThanOrEqualTo(3);
+    }
+
+    @Test
     void precommitsThatArriveBetweenDecisionAndCommitAreInTheCertificate() {
         assertThat(awaitBlock().certificate().signatures()).hasSize(4);
         assertThat(preparing).hasSize(4);
@@ -129,6 +160,10 @@ class LargeBlocksTest {
     private void performed(VirtualNode node, NodeEffect effect) {
         if (effect instanceof NodeAction.PrepareCommit && preparing.add(node)) {
             network.after(Duration.ZERO, () -> atFirstPreparation.accept(node));
+        }
+        if (effect instanceof NodeEffect.Arm(NodeTimer.CommitDue(long paused), _)) {
+            pausedCommits.add(paused);
+            network.after(Duration.ZERO, () -> atPausedCommit.accept(node));
         }
         if (effect instanceof NodeReport.SyncStarted) {
             syncs.add(node);

@@ -309,6 +309,7 @@ public final class NodeCore {
                 }
             }
             case NodeTimer.ValidationDue() -> driver.resumeValidation();
+            case NodeTimer.CommitDue(long height) -> driver.commitDue(height);
             case NodeTimer.SlotOpens(long height) -> driver.slotDue(height);
         }
     }

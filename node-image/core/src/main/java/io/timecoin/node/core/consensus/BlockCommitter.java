@@ -6,15 +6,18 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.KnownPayments;
+import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.VoterActivity;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,17 +37,37 @@ record BlockCommitter(
     /** A block with this many UTXO changes takes over 10 ms to encode, for which payments should not wait. */
     static final int MIN_PREPARED_CHANGES = 2_048;
 
-    /** Records a decision. Returns whether the block is large, and its commit waits for {@link NodeAction.PrepareCommit}. */
-    boolean prepare(CertifiedBlock decided) {
-        Block block = decided.block();
-        budget.decided(
-                BlockBudget.bytes(block), decided.certificate().round(), sinceSlot(block.height()));
-        if (chain.check(block, known) instanceof BlockVerdict.Valid(_, var changes)
-                && changes.size() >= MIN_PREPARED_CHANGES) {
-            step.add(new NodeAction.PrepareCommit(block, changes));
-            return true;
+    /** A block with this many UTXO changes takes over a millisecond to commit. */
+    static final int MIN_PAUSED_CHANGES = 128;
+
+    /** Lets the payments that waited for the block's votes become final, instead of waiting for its commit too. */
+    static final Duration PAUSE = Duration.ofMillis(25);
+
+    /** Records a decision. Returns whether its commit waits for {@link NodeTimer.CommitDue}. */
+    boolean decided(Block block, int round) {
+        budget.decided(BlockBudget.bytes(block), round, sinceSlot(block.height()));
+        boolean pauses = changes(block).size() >= MIN_PAUSED_CHANGES;
+        if (pauses) {
+            step.add(new NodeEffect.Arm(new NodeTimer.CommitDue(block.height()), PAUSE));
         }
-        return false;
+        return pauses;
+    }
+
+    /** Returns whether the block is large, and its commit waits for {@link NodeAction.PrepareCommit}. */
+    boolean prepare(Block block) {
+        List<UtxoChange> changes = changes(block);
+        boolean isLarge = changes.size() >= MIN_PREPARED_CHANGES;
+        if (isLarge) {
+            step.add(new NodeAction.PrepareCommit(block, changes));
+        }
+        return isLarge;
+    }
+
+    /** An invalid block has none, so its commit fails at once. */
+    private List<UtxoChange> changes(Block block) {
+        return chain.check(block, known) instanceof BlockVerdict.Valid(_, var changes)
+                ? changes
+                : List.of();
     }
 
     /**

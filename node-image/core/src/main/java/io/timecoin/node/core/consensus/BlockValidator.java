@@ -29,7 +29,7 @@ import java.util.TreeSet;
  */
 final class BlockValidator {
     /** Inputs and outputs validated in one slice: about 3 ms. A payment waits for four slices or more. */
-    static final int SLICE = 512;
+    static final int SLICE = 1_536;
 
     /**
      * A block that is waiting for certificates.

@@ -33,7 +33,6 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -180,7 +179,7 @@ public final class ConsensusDriver {
     }
 
     private void awaitSlot(long height) {
-        Duration wait = Duration.between(step.now(), slot(height));
+        Duration wait = Duration.between(step.now(), settings.genesis().slotTime(height));
         Duration atMost = wait.compareTo(CLOCK_POLL_INTERVAL) < 0 ? wait : CLOCK_POLL_INTERVAL;
         step.add(
                 new NodeEffect.Arm(
@@ -202,7 +201,7 @@ public final class ConsensusDriver {
         if (!isDeciding(height)) {
             return;
         }
-        if (step.now().isBefore(slot(height))) {
+        if (step.now().isBefore(settings.genesis().slotTime(height))) {
             awaitSlot(height);
         } else {
             feed(new ConsensusEvent.SlotOpened());
@@ -231,7 +230,7 @@ public final class ConsensusDriver {
         }
         if (isDeciding(height)) {
             if (event instanceof ConsensusEvent.CertificateReceived(var certificate)) {
-                byCertificate |= decision().isEmpty();
+                byCertificate |= decision(height).isEmpty();
                 checks.markCommitted(certificate.message().block());
             }
             feed(event);
@@ -318,13 +317,15 @@ public final class ConsensusDriver {
             case ConsensusEffect.RequestBlock(Hash block, List<PublicKey> from) ->
                     peers.requestBlock(chain.height() + 1, block, from);
             case ConsensusEffect.Decided(Block block, CommitCertificate certificate) -> {
-                CertifiedBlock certified = new CertifiedBlock(block, certificate);
-                if (!committer.prepare(certified)) {
-                    commit(certified);
+                if (!committer.decided(block, certificate.round())) {
+                    commit(new CertifiedBlock(block, certificate));
                 }
             }
-            case ConsensusEffect.CertificateExtended(CommitCertificate certificate) ->
-                    extendCertificate(certificate);
+            case ConsensusEffect.CertificateExtended(CommitCertificate certificate) -> {
+                if (certificate.height() == chain.height()) {
+                    chain.extendCertificate(certificate);
+                }
+            }
             case ConsensusEffect.FoundEvidence(var evidence) -> {
                 step.add(new Write.SaveEvidence(evidence));
                 step.add(new NodeReport.EvidenceFound(evidence));
@@ -333,18 +334,25 @@ public final class ConsensusDriver {
         }
     }
 
-    /** Commits the decided block of this height, unless block sync or a recovery has overtaken it. */
+    /** Commits the decided block of this height, or has it prepared, unless block sync or a recovery has overtaken it. */
+    public void commitDue(long height) {
+        decision(height).filter(block -> !committer.prepare(block.block())).ifPresent(this::commit);
+    }
+
+    /** Like {@link #commitDue}, for a block whose rows are ready. */
     public void commitPrepared(long height) {
-        decision().filter(block -> block.height() == height).ifPresent(this::commit);
+        decision(height).ifPresent(this::commit);
     }
 
     /** Whether this node holds the block of the current height, and is still validating or encoding. */
     public boolean isProcessing(long height, Hash hash) {
-        return block(height, hash).isPresent() && (checks.isPaused() || decision().isPresent());
+        return block(height, hash).isPresent()
+                && (checks.isPaused() || decision(height).isPresent());
     }
 
-    private Optional<CertifiedBlock> decision() {
-        return deciding.flatMap(HeightConsensus::decision);
+    private Optional<CertifiedBlock> decision(long height) {
+        return deciding.filter(current -> current.height() == height)
+                .flatMap(HeightConsensus::decision);
     }
 
     private void commit(CertifiedBlock block) {
@@ -376,19 +384,9 @@ public final class ConsensusDriver {
         }
     }
 
-    private void extendCertificate(CommitCertificate certificate) {
-        if (certificate.height() == chain.height()) {
-            chain.extendCertificate(certificate);
-        }
-    }
-
     private void halt(String reason) {
         halted = Optional.of(reason);
         step.add(new NodeReport.Halted(reason));
-    }
-
-    private Instant slot(long height) {
-        return settings.genesis().slotTime(height);
     }
 
     private void reportRound(ConsensusView view) {

@@ -34,6 +34,9 @@ public sealed interface NodeTimer {
     /** The next slice of a block's validation is due. */
     record ValidationDue() implements NodeTimer {}
 
+    /** The pause between the decision of this height and its commit has ended. */
+    record CommitDue(long height) implements NodeTimer {}
+
     /** The slot of the height opens by the local clock. */
     record SlotOpens(long height) implements NodeTimer {}
 }
