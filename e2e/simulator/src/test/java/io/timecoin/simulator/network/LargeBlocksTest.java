@@ -39,6 +39,7 @@ class LargeBlocksTest {
     private final Set<VirtualNode> preparing = new HashSet<>();
     private Consumer<VirtualNode> atFirstPreparation = _ -> {};
     private final List<Long> pausedCommits = new ArrayList<>();
+    private final Set<Duration> turns = new HashSet<>();
     private Consumer<VirtualNode> atPausedCommit = _ -> {};
     private final List<VirtualNode> syncs = new ArrayList<>();
     private final VirtualNetwork network =
@@ -110,7 +111,7 @@ class LargeBlocksTest {
     }
 
     @Test
-    void onlyTheBlockWithPaymentsPausesBeforeItsCommit() {
+    void theVotersTakeTurnsToCommitOnlyTheBlockWithPayments() {
         awaitBlock();
         network.await(
                 INTERVAL.multipliedBy(2),
@@ -118,6 +119,7 @@ class LargeBlocksTest {
                 "an empty block follows");
 
         assertThat(pausedCommits).isEqualTo(Collections.nCopies(4, height));
+        assertThat(turns).hasSize(4);
     }
 
     @Test
@@ -161,7 +163,8 @@ class LargeBlocksTest {
         if (effect instanceof NodeAction.PrepareCommit && preparing.add(node)) {
             network.after(Duration.ZERO, () -> atFirstPreparation.accept(node));
         }
-        if (effect instanceof NodeEffect.Arm(NodeTimer.CommitDue(long paused), _)) {
+        if (effect instanceof NodeEffect.Arm(NodeTimer.CommitDue(long paused), Duration delay)) {
+            turns.add(delay);
             pausedCommits.add(paused);
             network.after(Duration.ZERO, () -> atPausedCommit.accept(node));
         }

@@ -15,6 +15,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Optional;
  */
 record BlockCommitter(
         Genesis genesis,
+        PublicKey own,
         LocalChain chain,
         KnownPayments known,
         BlockBudget budget,
@@ -40,15 +42,21 @@ record BlockCommitter(
     /** A block with this many UTXO changes takes over a millisecond to commit. */
     static final int MIN_PAUSED_CHANGES = 128;
 
-    /** Lets the payments that waited for the block's votes become final, instead of waiting for its commit too. */
-    static final Duration PAUSE = Duration.ofMillis(25);
+    /** The first turn leaves this long to the payments that waited for the block's votes, and each turn has as long for its commit. */
+    static final Duration TURN = Duration.ofMillis(20);
+
+    /** Voters commit a quarter at a time, so that the others are a quorum that approves payments meanwhile. */
+    static final int TURNS = 4;
 
     /** Records a decision. Returns whether its commit waits for {@link NodeTimer.CommitDue}. */
     boolean decided(Block block, int round) {
         budget.decided(BlockBudget.bytes(block), round, sinceSlot(block.height()));
         boolean pauses = changes(block).size() >= MIN_PAUSED_CHANGES;
         if (pauses) {
-            step.add(new NodeEffect.Arm(new NodeTimer.CommitDue(block.height()), PAUSE));
+            int turn = chain.members().keys().headSet(own).size() % TURNS;
+            step.add(
+                    new NodeEffect.Arm(
+                            new NodeTimer.CommitDue(block.height()), TURN.multipliedBy(turn + 1L)));
         }
         return pauses;
     }

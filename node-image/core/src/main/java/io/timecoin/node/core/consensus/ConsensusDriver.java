@@ -90,9 +90,11 @@ public final class ConsensusDriver {
         this.step = step;
 
         this.missedSlots = new MissedSlots(found.missedSlots(), chain.height() > 0, step);
+        this.own = settings.local().signer();
         this.committer =
                 new BlockCommitter(
                         settings.genesis(),
+                        own.publicKey(),
                         chain,
                         finality.state().contents(),
                         budget,
@@ -100,7 +102,7 @@ public final class ConsensusDriver {
                         activity,
                         found.rebuiltFor(),
                         step);
-        this.own = settings.local().signer();
+
         this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
     }
 

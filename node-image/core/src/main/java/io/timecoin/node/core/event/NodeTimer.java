@@ -34,7 +34,7 @@ public sealed interface NodeTimer {
     /** The next slice of a block's validation is due. */
     record ValidationDue() implements NodeTimer {}
 
-    /** The pause between the decision of this height and its commit has ended. */
+    /** This node's turn to commit the decided block of this height has come. */
     record CommitDue(long height) implements NodeTimer {}
 
     /** The slot of the height opens by the local clock. */
