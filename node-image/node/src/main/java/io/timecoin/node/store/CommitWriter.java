@@ -53,9 +53,7 @@ public final class CommitWriter {
     /** Adds a block's UTXO changes and undo data, which depend on nothing in the store. */
     static void putOutputs(RowWriter writes, Block block, List<UtxoChange> changes) {
         List<Utxo> spent = new ArrayList<>();
-
         for (UtxoChange change : changes) {
-
             if (change instanceof UtxoChange.Spent(Utxo utxo)) {
                 spent.add(utxo);
             }

@@ -111,7 +111,7 @@ final class StoreWriter {
     }
 
     /**
-     * Stores a block before its commit, which is then a third shorter. The row means nothing without a certificate, and any commit of
+     * Stores a block before its commit, whose write is then 4 MB smaller for a full one. The row means nothing without a certificate, and any commit of
      * that height replaces it, so it must not be written after one.
      */
     private void writeAhead(ChainStore store, Block block) {

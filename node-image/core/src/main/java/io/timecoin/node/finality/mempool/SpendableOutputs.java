@@ -29,7 +29,7 @@ public final class SpendableOutputs {
         return certified.isPresent() ? certified : chain.unspent().find(outpoint);
     }
 
-    /** Reads the confirmed outputs that these payments spend in one batch, which costs a third of single reads. */
+    /** Reads the confirmed outputs that these payments spend in one batch, which is cheaper than single reads. */
     public void prefetch(List<Transaction> payments) {
         List<OutPoint> inputs = new ArrayList<>();
         for (Transaction payment : payments) {

@@ -39,7 +39,6 @@ public final class UtxoSums {
     private final List<UtxoChange> changes = new ArrayList<>();
 
     public UtxoSums(Mempool pool, SpendableOutputs outputs) {
-
         this.pool = pool;
         this.outputs = outputs;
     }

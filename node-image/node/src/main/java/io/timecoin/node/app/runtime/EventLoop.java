@@ -149,6 +149,10 @@ final class EventLoop {
         }
         // Last, so that a payment and the approval that its timer signs share a write and a packet.
         for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
+            if (timer instanceof NodeTimer.Sync) {
+                // The next blocks download while these are verified.
+                flush(effects);
+            }
             step(new NodeEvent.TimerFired(timer), effects);
         }
         perform(effects);
@@ -175,9 +179,13 @@ final class EventLoop {
         }
         effects.addAll(following);
         if (commits) {
-            perform(effects);
-            effects.clear();
+            flush(effects);
         }
+    }
+
+    private void flush(List<NodeEffect> effects) {
+        perform(effects);
+        effects.clear();
     }
 
     /** Persists, then sends (consensus.md, Blocks): no message leaves before the tick's writes are on disk. */
@@ -191,7 +199,6 @@ final class EventLoop {
             switch (effect) {
                 case Write _, NodeEffect.Arm _ -> {}
                 case NodeAction act -> due.add(act);
-
                 case NodeEffect.Stop _ -> stopping = true;
                 case NodeEffect.Restart() -> {
                     ending = ExitReason.REBUILD;

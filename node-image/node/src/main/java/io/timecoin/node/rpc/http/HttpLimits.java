@@ -25,7 +25,6 @@ public record HttpLimits(
         long memoryBytes,
         Duration requestTimeout,
         Duration answerTimeout) {
-
     /**
      * The production limits. Calls and WebSockets: a load generator, an explorer and a few wallets together. Reads: an
      * operator, scrapers and a few users need a dozen. Spare: probes need two. Body: the largest transaction in hex,

@@ -21,6 +21,7 @@ import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.shutdown.ShutdownReason;
+import io.timecoin.node.sync.SyncTimer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -254,6 +255,26 @@ class EventLoopTest {
         awaitDone(queued.size() - 1);
 
         assertThat(prefetched).isEqualTo(queued.subList(1, queued.size()));
+    }
+
+    @Test
+    void theRequestForTheNextBlocksLeavesBeforeTheFetchedOnesAreVerified() throws Exception {
+        NodeTimer verify = new NodeTimer.Sync(new SyncTimer.BlocksArrived());
+        inbox.add(closed(1));
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Peers _ ->
+                            List.of(DIAL, new NodeEffect.Arm(verify, Duration.ZERO));
+                    case NodeEvent.TimerFired(NodeTimer timer) -> {
+                        done.add(timer);
+                        yield List.of();
+                    }
+                    default -> List.of();
+                });
+
+        awaitDone(2);
+
+        assertThat(done).containsExactly(DIAL, verify);
     }
 
     @Test
