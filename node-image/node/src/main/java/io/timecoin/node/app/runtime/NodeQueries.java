@@ -46,7 +46,7 @@ record NodeQueries(
         RecoveryRequests recoveryRequests,
         Inbox inbox)
         implements NodeQuery {
-    /** How long a call waits for the event loop before it fails with BUSY. A full block's longest step takes a tenth of it. */
+    /** How long a call waits for the event loop before it fails with BUSY. A full block's longest step takes a fraction of it. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
