@@ -58,7 +58,7 @@ final class EventLoop {
     }
 
     /**
-     * @param prefetch is told of queued events before the state machine handles them
+     * @param prefetch receives queued events before the state machine handles them
      * @param store writes a batch and returns once it is on disk
      * @param acts performs the externally visible effects of a tick, together and in order
      */
