@@ -1,5 +1,6 @@
 package io.timecoin.e2e;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +9,7 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.timenet.state.NetworkFolder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -54,6 +56,16 @@ abstract class RolloutScenarios {
         assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
 
         assertJsonOpensTheNetwork();
+        assertTheStatusOfAnIdleSupervisorIsCurrent();
+    }
+
+    private void assertTheStatusOfAnIdleSupervisorIsCurrent() {
+        Path marker = new NetworkFolder(timenet.stateFolder()).idleMarker();
+        Eventually.await("an idle supervisor", () -> Files.exists(marker));
+        long observed = nodes.getFirst().height();
+        Eventually.await("a further block", () -> nodes.getFirst().height() > observed);
+
+        assertThat(requireNonNull(status().chain()).height()).isGreaterThan(observed);
     }
 
     private void assertJsonOpensTheNetwork() throws Exception {

@@ -51,6 +51,9 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     /** A masternode responds within seconds of starting, even on a busy machine. */
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
+    /** An idle supervisor reconciles within a second of being woken, or a few with 100 masternodes. */
+    private static final Duration WAKE_LIMIT = Duration.ofSeconds(10);
+
     @Override
     public String name() {
         return folder.name();
@@ -67,8 +70,14 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
                 .orElseThrow(() -> CommandException.notFound("network " + name() + " was removed"));
     }
 
+    /** Wakes an idle supervisor first, so that the health was just measured. */
     @Override
     public TimeNetworkStatus status() {
+        Instant asked = context.clock().instant();
+        if (Files.exists(folder.idleMarker())) {
+            StateFiles.delete(folder.idleMarker());
+            Poller.until(WAKE_LIMIT, () -> isObservedSince(asked) || !isSupervised());
+        }
         return folder.status();
     }
 

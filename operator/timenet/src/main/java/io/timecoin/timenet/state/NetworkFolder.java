@@ -81,6 +81,11 @@ public record NetworkFolder(Path path) {
         return path.resolve("last-look");
     }
 
+    /** Exists while the supervisor postpones its next reconcile. Deleting it starts that reconcile. */
+    public Path idleMarker() {
+        return path.resolve("idle");
+    }
+
     public Path genesis() {
         return path.resolve(StateLayout.GENESIS);
     }

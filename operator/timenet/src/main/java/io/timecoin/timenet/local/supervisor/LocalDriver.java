@@ -149,6 +149,11 @@ public final class LocalDriver implements AutoCloseable {
                         + (endedByItself ? ": last exit: " + NodeFailure.of(node.log()) : ""));
     }
 
+    /** Returns the desired and actual state of each masternode's process. */
+    List<ProcessStep.Facts> processFacts() {
+        return network.nodes().stream().map(processes::facts).toList();
+    }
+
     /** Returns the tracker of {@code status.collateral}. */
     CollateralTracker collateral(TimeNetwork desired) {
         return registrar.collateral(desired.getSpec());

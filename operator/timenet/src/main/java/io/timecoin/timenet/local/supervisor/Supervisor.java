@@ -5,6 +5,7 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
@@ -13,6 +14,7 @@ import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.timenet.local.process.ProcessStep;
 import io.timecoin.timenet.local.state.JoinedGenesis;
 import io.timecoin.timenet.local.state.NodeFiles;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +44,19 @@ import org.slf4j.LoggerFactory;
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-    /** The longest poll interval for a small network, so that a stopped or crashed node is noticed. */
+    /** The longest poll interval for a small network that is changing, unhealthy or being watched. */
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** The longest {@link IdleWait}, and so the time until the events report a hung node of an unwatched network. */
+    private static final Duration MAX_IDLE_WAIT = Duration.ofSeconds(30);
 
     private final NetworkFolder network;
     private final LocalDriver driver;
     private final Clock clock;
     private List<String> lastErrors = List.of();
+
+    /** The processes as the last reconcile found them, if the network was healthy and had nothing left to do. */
+    private Optional<List<ProcessStep.Facts>> settled = Optional.empty();
 
     public Supervisor(NetworkFolder network, LocalDriver driver, Clock clock) {
         this.network = network;
@@ -62,9 +71,18 @@ public final class Supervisor {
             while (!Thread.currentThread().isInterrupted()) {
                 long desiredAt = network.desiredAt();
                 convergeFor(reconcileSafely(), desiredAt);
+                settled.ifPresent(processes -> idle(desiredAt, processes));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void idle(long desiredAt, List<ProcessStep.Facts> processes) {
+        try {
+            new IdleWait(network, driver::processFacts).await(desiredAt, processes, MAX_IDLE_WAIT);
+        } catch (RuntimeException e) {
+            LOG.warn("cannot wait for changes, and reconciles instead: {}", e.toString());
         }
     }
 
@@ -136,6 +154,8 @@ public final class Supervisor {
 
     /** Runs one reconcile, and returns the delay until the next. */
     public Duration reconcile() {
+        settled = Optional.empty();
+        List<ProcessStep.Facts> processes = driver.processFacts();
         TimeNetworkStatus previous = network.status();
         Instant began = clock.instant();
         Decision decision = decide(previous);
@@ -147,8 +167,19 @@ public final class Supervisor {
         driver.reconcileHibernation(decision.status());
         decision.actions().forEach(this::act);
         convergeProcesses();
+        if (isSettled(decision) && processes.stream().allMatch(ProcessStep.Facts::alive)) {
+            settled = Optional.of(processes);
+        }
         Duration recheck = decision.recheckAfter();
         return recheck.compareTo(MAX_POLL_INTERVAL) < 0 ? recheck : MAX_POLL_INTERVAL;
+    }
+
+    private static boolean isSettled(Decision decision) {
+        TimeNetworkStatus status = decision.status();
+        return decision.actions().isEmpty()
+                && status.phase() == Phase.RUNNING
+                && status.scaling() == null
+                && new HealthSummary(status).level() == HealthSummary.Level.HEALTHY;
     }
 
     private void act(Action action) {
