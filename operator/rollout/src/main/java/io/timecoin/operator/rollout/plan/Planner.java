@@ -6,6 +6,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Quorum;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
  * <ol>
  *   <li>With AllAtOnce, all remaining masternodes form one wave.
  *   <li>Masternodes whose replacement costs the quorum nothing go first, and do not count toward the wave's width.
- *   <li>Ready nodes of tier None serve clients, and have their own budget: half of them per wave, or one in a canary
- *       wave. The last ready one waits for the others to become ready.
+ *   <li>Ready nodes of tier None serve clients, and have their own budget: half of them per wave, and only one
+ *       until the canaries are upgraded. The last ready one waits for the others to become ready.
  *   <li>The budget is n − q − down, the number of live voters beyond q. Without budget no live voter restarts.
  *   <li>The width is min(maxUnavailable, max(1, budget − reserve)), and at most the number of missing canaries until
  *       those are upgraded.
@@ -101,10 +102,17 @@ public final class Planner {
         int missing = canaries.missing(limits.canary());
         int budget = live - quorum.votes();
         int rpcBudget = rpcBudget(network, left);
+        boolean areCanariesVoters = Collections.disjoint(candidates, serving.keySet());
+        boolean hasRpcCanary = hasRpcCanary(network, target, wave);
 
         List<List<String>> waves = new ArrayList<>();
         do {
-            wave.addAll(take(serving, Math.min(rpcBudget, rpcWidth(missing))));
+            // The canaries can take several waves, which must not reach all RPC nodes.
+            if (missing <= 0 || !areCanariesVoters || !hasRpcCanary) {
+                List<String> taken = take(serving, Math.min(rpcBudget, rpcWidth(missing)));
+                hasRpcCanary |= !taken.isEmpty();
+                wave.addAll(taken);
+            }
             wave.addAll(take(charged, width(budget, missing)));
             waves.add(List.copyOf(wave));
             missing -= (int) wave.stream().filter(candidates::contains).count();
@@ -113,6 +121,12 @@ public final class Planner {
             wave.clear();
         } while (!charged.isEmpty() || !serving.isEmpty());
         return waves;
+    }
+
+    private static boolean hasRpcCanary(Network network, String target, List<String> wave) {
+        return network.masternodes(one -> one.tier() == Tier.NONE).stream()
+                .anyMatch(
+                        one -> wave.contains(one.name()) || Canaries.wasRestartedFor(one, target));
     }
 
     private static boolean servesClients(Masternode masternode) {

@@ -123,6 +123,31 @@ class CanaryHoldTest {
     }
 
     @Test
+    void canariesThatTakeTwoWavesIncludeOneRpcNode() {
+        TimeNetworkSpec spec = holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual");
+
+        Scenario scenario = held(Networks.withRollout(spec, rollout -> rollout.put("canary", 2)));
+
+        assertThat(upgraded(scenario)).containsExactlyInAnyOrder("free-0", "bronze-0", "rpc-0");
+    }
+
+    @Test
+    void anRpcNodeThatGoesAheadWhileVotersDoNotAnswerIsTheOnlyOneAmongTheCanaries() {
+        Scenario scenario =
+                Scenario.running(holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual"));
+        List<String> silent = List.of("gold-0", "silver-0");
+        silent.forEach(name -> scenario.network.hide(name, true));
+        scenario.upgrade(NEW, Behaviour.GOOD).tick();
+        assertThat(scenario.rollout().upgrading()).containsExactly("rpc-0");
+
+        silent.forEach(name -> scenario.network.hide(name, false));
+        scenario.runUntil(
+                Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
+
+        assertThat(upgraded(scenario)).containsExactlyInAnyOrder("free-0", "rpc-0");
+    }
+
+    @Test
     void thePlanNamesTheHoldAndCountsTheSoak() {
         Scenario scenario =
                 Scenario.running(holding(FOUR, "1h", "Manual")).upgrade(NEW, Behaviour.GOOD);
