@@ -15,6 +15,7 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,29 +53,41 @@ public final class CommitWriter {
 
     /** Adds a block's UTXO changes and undo data, which depend on nothing in the store. */
     static void putOutputs(RowWriter writes, Block block, List<UtxoChange> changes) {
-        List<Utxo> spent = new ArrayList<>();
+        // Encoded in the block's order, in which the changes lie in memory.
+        List<Bytes> outputs = new ArrayList<>(changes.size());
+        List<Bytes> spent = new ArrayList<>();
+        BitSet isSpent = new BitSet(changes.size());
         for (UtxoChange change : changes) {
-            if (change instanceof UtxoChange.Spent(Utxo utxo)) {
-                spent.add(utxo);
+            Bytes output = Bincode.encode(change.utxo());
+            if (change instanceof UtxoChange.Spent) {
+                isSpent.set(outputs.size());
+                spent.add(output);
+            }
+            outputs.add(output);
+        }
+        for (long entry : byTxid(outputs)) {
+            int index = (int) entry;
+            Bytes output = outputs.get(index);
+            if (isSpent.get(index)) {
+                writes.delete(Column.UTXOS, LedgerCodec.outputKey(output));
+            } else {
+                writes.put(Column.UTXOS, LedgerCodec.outputKey(output), output);
             }
         }
-        for (long entry : byTxid(changes)) {
-            putOutput(writes, changes.get((int) entry));
-        }
         if (!spent.isEmpty()) {
-            writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
+            writes.put(
+                    Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undoOfEncoded(spent));
         }
     }
 
     /**
-     * Sorts the changes by the first bytes of their txids, because RocksDB inserts sorted keys faster. The low half of each entry is
+     * Sorts encoded outputs by the first bytes of their txids, because RocksDB inserts sorted keys faster. The low half of each entry is
      * the index of a change, so a spend still follows its output.
      */
-    private static long[] byTxid(List<UtxoChange> changes) {
-        long[] entries = new long[changes.size()];
+    private static long[] byTxid(List<Bytes> outputs) {
+        long[] entries = new long[outputs.size()];
         for (int i = 0; i < entries.length; i++) {
-            long prefix = changes.get(i).utxo().outpoint().txid().bytes().head();
-            entries[i] = (prefix << Integer.SIZE) | i;
+            entries[i] = ((long) outputs.get(i).head() << Integer.SIZE) | i;
         }
         Arrays.sort(entries);
         return entries;
@@ -119,18 +132,8 @@ public final class CommitWriter {
     /** Adds only UTXOs and their owner rows, for outputs whose blocks are unknown. */
     public static void create(RowWriter writes, List<Utxo> outputs) {
         for (Utxo output : outputs) {
-            UtxoChange change = new UtxoChange.Created(output);
-            putOutput(writes, change);
-            putOwner(writes, change);
-        }
-    }
-
-    private static void putOutput(RowWriter writes, UtxoChange change) {
-        Bytes key = Bincode.encode(change.utxo().outpoint());
-        switch (change) {
-            case UtxoChange.Created(Utxo utxo) ->
-                    writes.put(Column.UTXOS, key, Bincode.encode(utxo));
-            case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, key);
+            writes.put(Column.UTXOS, Bincode.encode(output.outpoint()), Bincode.encode(output));
+            putOwner(writes, new UtxoChange.Created(output));
         }
     }
 

@@ -102,15 +102,15 @@ public final class Housekeeping implements AutoCloseable {
         return !closing.await(isWoken ? INDEX_AFTER.toNanos() : 0, TimeUnit.NANOSECONDS);
     }
 
-    /** Returns whether there was anything to prune or to migrate. */
+    /** Returns whether there was anything to index, to prune or to migrate. */
     private static boolean step(ChainStore store, long kept) {
-        store.backlog().catchUp();
+        boolean indexed = store.backlog().step();
         boolean pruned = store.pruneStep(store.height() - kept + 1);
         boolean migrated = store.migrateStep();
         if (migrated && !store.isMigrating()) {
             LOG.info("the store is migrated to format {}", store.format());
         }
-        return pruned || migrated;
+        return indexed || pruned || migrated;
     }
 
     /** Stops the thread after its current step. */

@@ -14,6 +14,8 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +92,9 @@ final class IndexBacklog {
     private final Database database;
     private volatile Optional<Entry> waiting = Optional.empty();
 
+    /** The remaining writes of {@link #waiting}, once its first is due. Guarded by this. */
+    private final Deque<Consumer<RowWriter>> unwritten = new ArrayDeque<>();
+
     /** True from before a commit is visible until its block is indexed. */
     private volatile boolean isBehind;
 
@@ -136,11 +141,11 @@ final class IndexBacklog {
 
     /** Returns the value of {@link #KEY}. */
     static Bytes encodePages(Map<Hash, Long> pages) {
-        BincodeWriter out = new BincodeWriter();
-        return out.list(
-                        List.copyOf(pages.entrySet()),
-                        page -> out.raw(page.getKey().bytes()).u64(page.getValue()))
-                .toBytes();
+        BincodeWriter out =
+                new BincodeWriter(Long.BYTES + (long) pages.size() * (Hash.LENGTH + Long.BYTES));
+        out.u64(pages.size());
+        pages.forEach((txid, page) -> out.raw(txid.bytes()).u64(page));
+        return out.toBytes();
     }
 
     private static Map<Hash, Long> decodePages(Bytes image) {
@@ -201,10 +206,34 @@ final class IndexBacklog {
         return answer.get();
     }
 
+    /** Runs the next write of the pending block's index, and returns false if there is no such block. */
+    boolean step() {
+        boolean isDue = isBehind;
+        if (isDue) {
+            exclusively(this::writeNext);
+        }
+        return isDue;
+    }
+
     private void writePending() {
-        waiting.ifPresent(this::write);
-        waiting = Optional.empty();
-        isBehind = false;
+        do {
+            writeNext();
+        } while (isBehind);
+    }
+
+    private void writeNext() {
+        if (waiting.isPresent()) {
+            if (unwritten.isEmpty()) {
+                unwritten.addAll(waiting.get().writes(new CompactIndex(database.rows())));
+            }
+            // Removed afterwards, so that a failed write is retried.
+            database.write(unwritten.element());
+            unwritten.remove();
+        }
+        if (unwritten.isEmpty()) {
+            waiting = Optional.empty();
+            isBehind = false;
+        }
     }
 
     private void write(Entry entry) {

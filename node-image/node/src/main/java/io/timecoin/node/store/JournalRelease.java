@@ -14,7 +14,7 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ final class JournalRelease {
     private final long evictions;
     private final JournalEntry.Decided entry;
     private final Bytes encodedEntry;
-    private final Map<Hash, Long> pages = new HashMap<>();
+    private final Map<Hash, Long> pages;
     private final Bytes encodedPages;
     private final List<Hash> withoutPage = new ArrayList<>();
     private final List<Key> evictedRows = new ArrayList<>();
@@ -37,6 +37,7 @@ final class JournalRelease {
     /** @param evictions {@link Journal#evictions} at a time when all of them were on disk */
     JournalRelease(Block block, Journal journal, RowReader rows, long evictions) {
         this.evictions = evictions;
+        pages = LinkedHashMap.newLinkedHashMap(block.transactions().size());
         List<Hash> txids = new ArrayList<>();
         List<OutPoint> spent = new ArrayList<>();
         for (Transaction transaction : block.transactions()) {

@@ -111,12 +111,7 @@ class IndexBacklogTest {
 
     @Test
     void aLargeBlockIsIndexedInSeveralWritesAndAKillBetweenThemLosesNothing() throws IOException {
-        Write.Commit large =
-                payments.commit(
-                        Stream.generate(() -> payments.spend(List.of(payments.coin()), 7))
-                                .limit(IndexBacklog.CHANGES_PER_WRITE / 4)
-                                .toList());
-        write(List.of(large));
+        Write.Commit large = commitForThreeWrites();
         IndexBacklog.Entry entry =
                 new IndexBacklog.Entry(large.block().block(), large.changes(), Map.of());
 
@@ -133,6 +128,18 @@ class IndexBacklogTest {
                 assertThat(answers(restarted)).isEqualTo(answers(reference));
             }
         }
+    }
+
+    @Test
+    void aStepWritesOnePartAndAQueryWritesTheRest() {
+        commitForThreeWrites();
+
+        assertThat(store.backlog().step()).isTrue();
+        assertThat(store.backlog().step()).isTrue();
+        assertThat(isUnindexed(directory.resolve("data"))).isTrue();
+
+        assertThat(answers(store)).isEqualTo(answers(reference));
+        assertThat(store.backlog().step()).isFalse();
     }
 
     @Test
@@ -169,6 +176,16 @@ class IndexBacklogTest {
                 Thread.sleep(20);
             }
         }
+    }
+
+    private Write.Commit commitForThreeWrites() {
+        Write.Commit large =
+                payments.commit(
+                        Stream.generate(() -> payments.spend(List.of(payments.coin()), 7))
+                                .limit(IndexBacklog.CHANGES_PER_WRITE / 4)
+                                .toList());
+        write(List.of(large));
+        return large;
     }
 
     private List<Transaction> commit() {

@@ -41,6 +41,11 @@ public final class LedgerCodec {
         return ownerPrefix(scriptPubkey).concat(outpoint);
     }
 
+    /** Returns the key of a bincode-encoded output: the outpoint with which it begins. */
+    public static Bytes outputKey(Bytes output) {
+        return output.slice(0, OUT_POINT_BYTES);
+    }
+
     /** Returns the smallest key that sorts after the given one. */
     public static Bytes after(Bytes key) {
         return key.concat(Bytes.of((byte) 0));
@@ -95,7 +100,11 @@ public final class LedgerCodec {
     }
 
     public static Bytes undo(List<Utxo> spent) {
-        List<Bytes> rows = spent.stream().map(Bincode::encode).toList();
+        return undoOfEncoded(spent.stream().map(Bincode::encode).toList());
+    }
+
+    /** Like {@link #undo}, for outputs that are encoded already. */
+    public static Bytes undoOfEncoded(List<Bytes> rows) {
         BincodeWriter out =
                 new BincodeWriter(
                         Long.BYTES
