@@ -9,6 +9,23 @@ import io.timecoin.node.sync.SyncTimer;
 
 /** Identifies a timer of the node. Arming a timer replaces an equal one. */
 public sealed interface NodeTimer {
+
+    /** Whether its work grows with the size of a block. */
+    default boolean isSlow() {
+        return switch (this) {
+            case Sync _, SlotOpens _, ValidationDue _, CommitDue _ -> true;
+            case Finality(FinalityTimer timer) -> timer == FinalityTimer.CLEAN;
+            case Peers _,
+                    Consensus _,
+                    Shutdown _,
+                    HeartbeatDue _,
+                    AttestationsDue _,
+                    SpareAttestationDue _,
+                    PresenceDue _ ->
+                    false;
+        };
+    }
+
     record Peers(PeerTimer timer) implements NodeTimer {}
 
     record Consensus(ConsensusTimeout timeout) implements NodeTimer {}

@@ -147,16 +147,23 @@ final class EventLoop {
             boolean isOver = stopping || taken == MAX_TICK_EVENTS || clock.nanoTime() - end >= 0;
             entry = isOver ? null : next();
         }
-        // Last, so that a payment and the approval that its timer signs share a write and a packet.
-        for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
-            if (timer instanceof NodeTimer.Sync) {
-                // The next blocks download while these are verified.
+        // After the entries, so that a payment and the approval that its timer signs share a write
+        // and a packet.
+        List<NodeTimer> due = timers.takeDue(clock.nanoTime());
+        for (NodeTimer timer : due) {
+            if (!timer.isSlow()) {
+                step(new NodeEvent.TimerFired(timer), effects);
+            }
+        }
+        flush(effects);
+        questions.forEach(FutureTask::run);
+        // Last, so that nothing that is ready to be sent waits for them.
+        for (NodeTimer timer : due) {
+            if (timer.isSlow()) {
+                step(new NodeEvent.TimerFired(timer), effects);
                 flush(effects);
             }
-            step(new NodeEvent.TimerFired(timer), effects);
         }
-        perform(effects);
-        questions.forEach(FutureTask::run);
     }
 
     private Inbox.@Nullable Entry next() {

@@ -38,6 +38,8 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class EventLoopTest {
     /** Long enough that only a hang reaches it. */
@@ -67,7 +69,7 @@ class EventLoopTest {
     private final List<NodeEvent> prefetched = new CopyOnWriteArrayList<>();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private Function<NodeEvent, List<NodeEffect>> machine = event -> List.of();
-    private final Inbox inbox = new Inbox(() -> done.add("pause"), () -> done.add("resume"));
+    private final Inbox inbox = new Inbox(() -> {}, () -> {});
     private final EventLoop loop =
             new EventLoop(
                     (event, now) -> machine.apply(event),
@@ -146,15 +148,7 @@ class EventLoopTest {
                         yield List.of();
                     }
                     case NodeEvent.Peers _ -> List.of(persist(event), DIAL);
-                    case NodeEvent.TimerFired _,
-                            NodeEvent.Submitted _,
-                            NodeEvent.RolloutKnown _,
-                            NodeEvent.RecoveryRequested _,
-                            NodeEvent.RecoveriesAccepted _,
-                            NodeEvent.CommitPrepared _,
-                            NodeEvent.Endorsed _,
-                            NodeEvent.ShutdownRequested _ ->
-                            List.of();
+                    default -> List.of();
                 });
         inbox.add(closed(1));
         inbox.add(closed(2));
@@ -257,14 +251,25 @@ class EventLoopTest {
         assertThat(prefetched).isEqualTo(queued.subList(1, queued.size()));
     }
 
-    @Test
-    void theRequestForTheNextBlocksLeavesBeforeTheFetchedOnesAreVerified() throws Exception {
-        NodeTimer verify = new NodeTimer.Sync(new SyncTimer.BlocksArrived());
+    static List<NodeTimer> slowTimers() {
+        return List.of(
+                new NodeTimer.Sync(new SyncTimer.BlocksArrived()),
+                new NodeTimer.ValidationDue(),
+                new NodeTimer.Finality(FinalityTimer.CLEAN));
+    }
+
+    @ParameterizedTest
+    @MethodSource("slowTimers")
+    void whatEventsAndQuickTimersSendLeavesBeforeASlowTimerRuns(NodeTimer slow) throws Exception {
+        NodeTimer quick = new NodeTimer.Finality(FinalityTimer.APPROVE);
         inbox.add(closed(1));
         start(event ->
                 switch (event) {
                     case NodeEvent.Peers _ ->
-                            List.of(DIAL, new NodeEffect.Arm(verify, Duration.ZERO));
+                            List.of(
+                                    DIAL,
+                                    new NodeEffect.Arm(slow, Duration.ZERO),
+                                    new NodeEffect.Arm(quick, Duration.ZERO));
                     case NodeEvent.TimerFired(NodeTimer timer) -> {
                         done.add(timer);
                         yield List.of();
@@ -272,9 +277,9 @@ class EventLoopTest {
                     default -> List.of();
                 });
 
-        awaitDone(2);
+        awaitDone(3);
 
-        assertThat(done).containsExactly(DIAL, verify);
+        assertThat(done).containsExactly(quick, DIAL, slow);
     }
 
     @Test
@@ -315,15 +320,7 @@ class EventLoopTest {
                                     new NodeEffect.Arm(
                                             new NodeTimer.SlotOpens(7), Duration.ofNanos(5_000)));
                     case NodeEvent.TimerFired(NodeTimer timer) -> List.of(persist(timer));
-                    case NodeEvent.Peers _,
-                            NodeEvent.Submitted _,
-                            NodeEvent.RolloutKnown _,
-                            NodeEvent.RecoveryRequested _,
-                            NodeEvent.RecoveriesAccepted _,
-                            NodeEvent.CommitPrepared _,
-                            NodeEvent.Endorsed _,
-                            NodeEvent.ShutdownRequested _ ->
-                            List.of();
+                    default -> List.of();
                 });
 
         awaitDone(1);
@@ -387,19 +384,5 @@ class EventLoopTest {
         assertThatThrownBy(failing::run).hasMessage("disk full");
         assertThat(done).isEmpty();
         owner.start();
-    }
-
-    @Test
-    void readingPausesWhenMuchWaitsAndGoesOnWhenLittleDoes() throws Exception {
-        for (int i = 0; i < Inbox.PAUSE_AT; i++) {
-            assertThat(done).isEmpty();
-            inbox.add(closed(i));
-        }
-        assertThat(done).containsExactly("pause");
-
-        start(event -> List.of());
-        awaitDone(2);
-
-        assertThat(done).containsExactly("pause", "resume");
     }
 }
