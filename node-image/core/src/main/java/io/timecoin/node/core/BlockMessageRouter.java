@@ -42,6 +42,7 @@ record BlockMessageRouter(
         if (!consensusPeers.supportsConsensus(from) || conflicting.contains(from)) {
             return;
         }
+        resumeProposals();
         switch (message) {
             case ConsensusMessage.BlockProposal proposal ->
                     receivedFromVoter(
@@ -58,6 +59,12 @@ record BlockMessageRouter(
         if (!sync.isMirror() || height > chain.height()) {
             consensus.received(from, message, height);
         }
+    }
+
+    /** Ends the pause of a large proposal. A vote or timeout that overtook it would cause a download or a nil vote. */
+    void resumeProposals() {
+        proposals.resume();
+        recheck();
     }
 
     /** Passes the compact proposals whose payments have all arrived to consensus. */

@@ -295,7 +295,10 @@ public final class NodeCore {
         switch (timer) {
             case NodeTimer.Peers(var peerTimer) ->
                     performer.perform(peers.step(new PeerEvent.TimerFired(peerTimer), step.now()));
-            case NodeTimer.Consensus(var timeout) -> driver.timedOut(timeout);
+            case NodeTimer.Consensus(var timeout) -> {
+                chainMessages.resumeProposals();
+                driver.timedOut(timeout);
+            }
             case NodeTimer.Finality(var finalityTimer) -> finality.timedOut(finalityTimer);
             case NodeTimer.Sync(var syncTimer) -> sync.timedOut(syncTimer);
             case NodeTimer.Shutdown(var stopTimer) -> shutdown.timedOut(stopTimer);
@@ -308,7 +311,10 @@ public final class NodeCore {
                     notices.repeat();
                 }
             }
-            case NodeTimer.ValidationDue() -> driver.resumeValidation();
+            case NodeTimer.ValidationDue() -> {
+                proposals.resume();
+                driver.resumeValidation();
+            }
             case NodeTimer.CommitDue(long height) -> driver.commitDue(height);
             case NodeTimer.SlotOpens(long height) -> driver.slotDue(height);
         }

@@ -27,6 +27,9 @@ final class MempoolCleaner {
     /** Inputs and outputs in one slice: about 2 ms. */
     static final int SLICE = 1_024;
 
+    /** The time between two slices. Nothing waits for them, and payments need the CPU most right after a commit. */
+    static final Duration PAUSE = Duration.ofMillis(10);
+
     /** @param left its transactions that are still in the mempool, parents first */
     private record Removal(Block block, Deque<PendingTransaction> left) {}
 
@@ -81,7 +84,7 @@ final class MempoolCleaner {
     void nextSlice() {
         removal.ifPresent(open -> remove(open, SLICE));
         if (removal.isPresent()) {
-            step.add(new FinalityEffect.Arm(FinalityTimer.CLEAN, Duration.ZERO));
+            step.add(new FinalityEffect.Arm(FinalityTimer.CLEAN, PAUSE));
         }
     }
 

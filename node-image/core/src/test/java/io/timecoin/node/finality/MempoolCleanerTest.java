@@ -10,7 +10,6 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.SubmissionOutcome;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class MempoolCleanerTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
     private static final FinalityEffect NEXT_SLICE =
-            new FinalityEffect.Arm(FinalityTimer.CLEAN, Duration.ZERO);
+            new FinalityEffect.Arm(FinalityTimer.CLEAN, MempoolCleaner.PAUSE);
 
     /** Each payment has an input and an output. */
     private static final int PER_SLICE = MempoolCleaner.SLICE / 2;

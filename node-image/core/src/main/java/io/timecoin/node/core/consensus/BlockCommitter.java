@@ -67,6 +67,7 @@ record BlockCommitter(
         boolean isLarge = changes.size() >= MIN_PREPARED_CHANGES;
         if (isLarge) {
             step.add(new NodeAction.PrepareCommit(block, changes));
+            chain.prepareMembership(block, known);
         }
         return isLarge;
     }

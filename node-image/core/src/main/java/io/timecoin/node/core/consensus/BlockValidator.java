@@ -31,6 +31,9 @@ final class BlockValidator {
     /** Inputs and outputs validated in one slice: about 3 ms. A payment waits for four slices or more. */
     static final int SLICE = 1_536;
 
+    /** One pass over this many transactions takes about as long as a slice, and so is a step of its own. */
+    static final int MIN_DEFERRED_TRANSACTIONS = 2_048;
+
     /**
      * A block that is waiting for certificates.
      *
@@ -43,10 +46,14 @@ final class BlockValidator {
     private final FinalityDriver finality;
     private final RulesDriver rules;
     private final Step<NodeEffect> step;
+
+    /** The blocks whose certificates have not been looked up yet. */
+    private final List<Block> added = new ArrayList<>();
+
     private final SortedMap<Hash, Waiting> waiting = new TreeMap<>();
     private final SortedSet<Hash> committed = new TreeSet<>();
 
-    /** Whether a block is partly validated, and the timer for its next slice is armed. */
+    /** Whether a block is added or partly validated, and the timer for its next slice is armed. */
     private boolean isPaused;
 
     BlockValidator(
@@ -58,11 +65,29 @@ final class BlockValidator {
     }
 
     void add(Block block) {
-        waiting.put(
-                block.hash(),
-                new Waiting(
-                        block, new ArrayDeque<>(finality.state().contents().uncertified(block))));
+        added.add(block);
+        if (block.transactions().size() < MIN_DEFERRED_TRANSACTIONS) {
+            findCertificates();
+        } else {
+            pause();
+        }
+    }
+
+    private void findCertificates() {
+        for (Block block : added) {
+            waiting.put(
+                    block.hash(),
+                    new Waiting(
+                            block,
+                            new ArrayDeque<>(finality.state().contents().uncertified(block))));
+        }
+        added.clear();
         requestMissing();
+    }
+
+    private void pause() {
+        isPaused = true;
+        step.add(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
     }
 
     /** Marks a block as committed by a quorum, so that it does not wait for certificates. */
@@ -72,6 +97,10 @@ final class BlockValidator {
 
     /** Starts to validate the blocks that are no longer waiting, and returns the results that are complete. */
     List<ConsensusEvent> takeResults() {
+        if (!isPaused && !added.isEmpty()) {
+            findCertificates();
+            pause();
+        }
         return waiting.isEmpty() || isPaused ? List.of() : validate(SLICE);
     }
 
@@ -86,7 +115,11 @@ final class BlockValidator {
 
     /** Completes a paused validation at once, and returns the results. */
     List<ConsensusEvent> finish() {
-        return isPaused ? validate(Integer.MAX_VALUE) : List.of();
+        if (!isPaused) {
+            return List.of();
+        }
+        findCertificates();
+        return validate(Integer.MAX_VALUE);
     }
 
     private List<ConsensusEvent> validate(int limit) {
@@ -100,8 +133,7 @@ final class BlockValidator {
                         chain.verdict(block, finality.state().contents(), limit);
                 if (validity.isEmpty()) {
                     // One block at a time: the chain keeps the progress of only one.
-                    isPaused = true;
-                    step.add(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
+                    pause();
                     break;
                 }
                 waiting.remove(hash);
@@ -131,6 +163,7 @@ final class BlockValidator {
 
     /** Resets the state for a new height. */
     void clear() {
+        added.clear();
         waiting.clear();
         committed.clear();
         isPaused = false;

@@ -5,11 +5,13 @@ import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,9 @@ public final class CompactProposalBuffer {
     /** Only the newest proposal of each connection, so that a faulty masternode cannot evict those of others. */
     private final SortedMap<ConnectionId, Waiting> waiting = new TreeMap<>();
 
+    /** Whether payments get a turn between looking up a large proposal and verifying it. */
+    private boolean isPaused;
+
     /** Creates a buffer; each call of {@code fetch} requests transactions in place of the previous ones. */
     public CompactProposalBuffer(
             Function<Hash, Optional<Transaction>> mempool,
@@ -64,6 +69,15 @@ public final class CompactProposalBuffer {
         if (!lacking.isEmpty()) {
             fetchMissing();
         }
+        if (payments.size() >= BlockValidator.MIN_DEFERRED_TRANSACTIONS) {
+            isPaused = true;
+            step.add(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
+        }
+    }
+
+    /** Ends the pause after a large proposal, so that {@link #takeComplete} returns it. */
+    public void resume() {
+        isPaused = false;
     }
 
     /** Drops the proposal of a connection. A leader resends its proposal after it reconnects. */
@@ -79,7 +93,7 @@ public final class CompactProposalBuffer {
      * @param head the chain height; proposals at or below it are dropped
      */
     public List<Rebuilt> takeComplete(long head) {
-        if (waiting.isEmpty()) {
+        if (waiting.isEmpty() || isPaused) {
             return List.of();
         }
         List<Rebuilt> rebuilt = new ArrayList<>();

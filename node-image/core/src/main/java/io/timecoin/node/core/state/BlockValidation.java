@@ -31,15 +31,15 @@ final class BlockValidation {
         if (verdict.isPresent()) {
             // Also frees the working memory of the check, megabytes for a full block.
             check = _ -> verdict;
-            if (verdict.get() instanceof BlockVerdict.Valid && membership.isEmpty()) {
-                membership = Optional.of(membershipAfter.apply(block));
-            }
         }
         return verdict;
     }
 
-    /** Returns the membership after the block, once the block has been found valid. */
-    Optional<Membership> membership() {
-        return membership;
+    /** Returns the membership after the block, which must be valid. */
+    Membership membership() {
+        if (membership.isEmpty()) {
+            membership = Optional.of(membershipAfter.apply(block));
+        }
+        return membership.get();
     }
 }

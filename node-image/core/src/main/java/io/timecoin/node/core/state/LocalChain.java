@@ -259,7 +259,7 @@ public final class LocalChain implements BlockSource, RecoveryChain {
                 Membership next =
                         validation
                                 .filter(last -> last.isOf(certified.block()))
-                                .flatMap(BlockValidation::membership)
+                                .map(BlockValidation::membership)
                                 .orElseGet(() -> membershipAfter(certified.block()));
                 Optional<Membership> changed =
                         Optional.of(next).filter(other -> !other.equals(membership));
@@ -352,6 +352,11 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     /** Completes the validation of a block on top of the head, or returns its verdict again. */
     public BlockVerdict check(Block block, KnownPayments known) {
         return validation(block, known).advance(Integer.MAX_VALUE).orElseThrow();
+    }
+
+    /** Computes the membership after a valid block now, so that its commit is brief. */
+    public void prepareMembership(Block block, KnownPayments known) {
+        var _ = validation(block, known).membership();
     }
 
     private BlockValidation validation(Block block, KnownPayments known) {

@@ -51,6 +51,22 @@ class CompactProposalBufferTest {
     }
 
     @Test
+    void aLargeProposalIsRebuiltInALaterStep() {
+        BlockProposal whole =
+                proposal(Collections.nCopies(BlockValidator.MIN_DEFERRED_TRANSACTIONS, held));
+        hold(held);
+        proposals.add(LEADER, CompactProposal.of(whole));
+
+        assertThat(proposals.takeComplete(6)).isEmpty();
+        assertThat(step.end()).singleElement().isInstanceOf(NodeEffect.Arm.class);
+
+        proposals.resume();
+
+        assertThat(proposals.takeComplete(6))
+                .containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
+    }
+
+    @Test
     void nothingIsFetchedForAHeightThatIsDecided() {
         proposals.add(LEADER, CompactProposal.of(proposal(List.of(lacked))));
 
