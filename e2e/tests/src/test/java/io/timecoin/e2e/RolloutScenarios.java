@@ -60,8 +60,9 @@ abstract class RolloutScenarios {
     }
 
     private void assertTheStatusOfAnIdleSupervisorIsCurrent() {
-        Path marker = new NetworkFolder(timenet.stateFolder()).idleMarker();
-        Eventually.await("an idle supervisor", () -> Files.exists(marker));
+        NetworkFolder folder = new NetworkFolder(timenet.stateFolder());
+        Eventually.await("an idle supervisor", () -> Files.exists(folder.idleMarker()));
+        assertThat(requireNonNull(folder.status().rollout()).finalizedAt()).isNotNull();
         long observed = nodes.getFirst().height();
         Eventually.await("a further block", () -> nodes.getFirst().height() > observed);
 

@@ -174,9 +174,11 @@ public final class Supervisor {
         return recheck.compareTo(MAX_POLL_INTERVAL) < 0 ? recheck : MAX_POLL_INTERVAL;
     }
 
+    /** An event can have a sequel: a completed rollout is finalized by the following reconciles. */
     private static boolean isSettled(Decision decision) {
         TimeNetworkStatus status = decision.status();
         return decision.actions().isEmpty()
+                && decision.events().isEmpty()
                 && status.phase() == Phase.RUNNING
                 && status.scaling() == null
                 && new HealthSummary(status).level() == HealthSummary.Level.HEALTHY;
