@@ -207,7 +207,7 @@ class DisasterRecoveryIT {
     }
 
     private void assertBalance(String spendable, String locked) {
-        JsonNode balance = json(cli("wallet balance -o json"));
+        JsonNode balance = json(cli("wallet balance -o json 2>/dev/null"));
         assertThat(balance.path("spendable").decimalValue()).isEqualByComparingTo(spendable);
         assertThat(balance.path("locked").decimalValue()).isEqualByComparingTo(locked);
     }
