@@ -139,6 +139,12 @@ final class ProgressDeadline {
         }
     }
 
+    static boolean isHalfExpired(ReconcileContext context) {
+        Instant deadline = context.current().deadlineAt();
+        Duration half = context.input().spec().rollout().progressDeadline().duration().dividedBy(2);
+        return deadline != null && context.now().isAfter(deadline.minus(half));
+    }
+
     static boolean isExpired(ReconcileContext context) {
         Instant deadline = context.current().deadlineAt();
         return deadline != null && context.now().isAfter(deadline);

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Sampling;
@@ -9,6 +10,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Transition;
@@ -182,6 +184,12 @@ final class Waves {
         if (!waiting.isEmpty()) {
             return waitForShutdown(context, waiting);
         }
+        Optional<String> awaited = awaitedRpcNode(context);
+        if (awaited.isPresent()) {
+            ProgressDeadline.start(context);
+            return context.waitFor(
+                    awaited.get() + " to be ready, before the only ready RPC node restarts");
+        }
         Optional<Transition> held = CanaryHold.afterGates(context, gateContext);
         if (held.isPresent()) {
             return held.get();
@@ -198,6 +206,27 @@ final class Waves {
         return gateContext.checked().equals(FinalGate.checkedNames(context))
                 ? new Transition.ToFinalGate(true)
                 : new Transition.NextWave();
+    }
+
+    /**
+     * Returns an RPC node of the wave that could take over from the only ready one. The gates do not wait for it if it was
+     * down when the rollout began. It may never return, so it gets half of the deadline and leaves the gates the rest.
+     */
+    private static Optional<String> awaitedRpcNode(ReconcileContext context) {
+        List<Masternode> rpcNodes =
+                context.network().masternodes(one -> one.tier() == Tier.NONE && !one.hibernated());
+        List<Masternode> ready = rpcNodes.stream().filter(Masternode::ready).toList();
+        if (context.isRollback()
+                || Promotions.hold(context.current()).isPresent()
+                || ProgressDeadline.isHalfExpired(context)
+                || ready.size() != 1
+                || ready.getFirst().isAssigned(context.target().id())) {
+            return Optional.empty();
+        }
+        return rpcNodes.stream()
+                .map(Masternode::name)
+                .filter(context.current().upgrading()::contains)
+                .findFirst();
     }
 
     private static boolean isLast(ReconcileContext context) {

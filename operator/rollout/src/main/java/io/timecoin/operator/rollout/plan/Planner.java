@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -125,8 +126,14 @@ public final class Planner {
 
     private static boolean hasRpcCanary(Network network, String target, List<String> wave) {
         return network.masternodes(one -> one.tier() == Tier.NONE).stream()
-                .anyMatch(
-                        one -> wave.contains(one.name()) || Canaries.wasRestartedFor(one, target));
+                .anyMatch(one -> wave.contains(one.name()) || isAssignedExactly(one, target));
+    }
+
+    /** Also true while it is still restarting; false in a pool that the revision leaves alone. */
+    private static boolean isAssignedExactly(Masternode masternode, String target) {
+        return !masternode.hibernated()
+                && masternode.isAssigned(target)
+                && masternode.assigned().equals(Optional.of(target));
     }
 
     private static boolean servesClients(Masternode masternode) {

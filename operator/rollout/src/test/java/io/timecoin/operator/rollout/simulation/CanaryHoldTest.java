@@ -148,6 +148,25 @@ class CanaryHoldTest {
     }
 
     @Test
+    void anRpcNodeThatIsStillRestartingCountsAsTheOneAmongTheCanaries() {
+        TimeNetworkSpec spec = holding(RpcPoolTest.withRpcPool("Closed", 3), "0s", "Manual");
+        Scenario scenario =
+                Scenario.running(Networks.withRollout(spec, rollout -> rollout.put("canary", 2)));
+        scenario.network.breakHost("rpc-0", true);
+        // Keeps its old Pod, as one that is still terminating does.
+        scenario.network.need("rpc-0", true);
+
+        scenario.upgrade(NEW, Behaviour.GOOD)
+                .runUntil(
+                        Duration.ofMinutes(2),
+                        _ -> Promotions.hold(scenario.rollout()).isPresent());
+
+        assertThat(upgraded(scenario))
+                .contains("free-0", "bronze-0")
+                .doesNotContain("rpc-1", "rpc-2");
+    }
+
+    @Test
     void thePlanNamesTheHoldAndCountsTheSoak() {
         Scenario scenario =
                 Scenario.running(holding(FOUR, "1h", "Manual")).upgrade(NEW, Behaviour.GOOD);

@@ -94,6 +94,39 @@ class RpcPoolTest {
         scenario.runUntil(RolloutStep.COMPLETE);
     }
 
+    @Test
+    void theLastOneThatIsReadyWaitsForOneThatWasDownAndIsSlowToReturn() {
+        Scenario scenario = upgradingWithABrokenHost().run(PATIENCE);
+
+        assertThat(scenario.network.starts("rpc-1")).isEqualTo(1);
+        assertThat(scenario.rollout().waitingFor()).contains("rpc-0 to be ready");
+
+        scenario.network.breakHost("rpc-0", false);
+        scenario.runUntil(
+                PATIENCE,
+                _ -> {
+                    assertThat(ready(scenario)).isPositive();
+                    return scenario.rollout().step() == RolloutStep.COMPLETE;
+                });
+    }
+
+    @Test
+    void oneThatNeverReturnsDelaysTheOthersForHalfOfTheDeadline() {
+        Scenario scenario = upgradingWithABrokenHost();
+
+        Duration delay =
+                scenario.runUntil(
+                        Duration.ofMinutes(6), _ -> scenario.network.starts("rpc-1") == 2);
+
+        assertThat(delay).isGreaterThan(Duration.ofMinutes(5));
+    }
+
+    private static Scenario upgradingWithABrokenHost() {
+        Scenario scenario = Scenario.running(withRpcPool("Closed", 2));
+        scenario.network.breakHost("rpc-0", true);
+        return scenario.upgrade("time-node:1.0.1", Behaviour.GOOD);
+    }
+
     private static long ready(Scenario scenario) {
         return scenario.network.names().stream()
                 .filter(name -> name.startsWith("rpc-") && scenario.network.observe(name).ready())
