@@ -405,7 +405,8 @@ final class TestCluster implements AutoCloseable {
         client.resources(TimeNetwork.class).inNamespace(namespace).delete();
         controller.close();
         // The API server has only 254 Service IPs, and nothing collects garbage from here on.
-        client.services().inNamespace(namespace).delete();
+        // One request for all of them can exceed the client's timeout.
+        client.services().inNamespace(namespace).resources().forEach(service -> service.delete());
         nodes.close();
     }
 }
