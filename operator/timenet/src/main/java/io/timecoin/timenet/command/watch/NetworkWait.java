@@ -13,7 +13,9 @@ import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 /** Waits for a network to reach the requested state, and prints its progress and events meanwhile. */
 public final class NetworkWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LONG_WAIT_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int POLLS_PER_WAIT = 30;
 
     /** How long to wait for a rollout's final event, which the operator may have failed to write. */
     private static final Duration FINAL_EVENT_TIMEOUT = Duration.ofSeconds(10);
@@ -146,9 +150,22 @@ public final class NetworkWait {
                 progress.show(
                         StatusLines.progress(network.started(), network.masternodes(), status));
             }
-            // Poll large networks less often: their status takes more CPU to parse.
-            Thread.sleep(POLL_INTERVAL.multipliedBy(1 + status.members().size() / 10));
+            Thread.sleep(
+                    pollInterval(
+                            Duration.between(since, context.clock().instant()),
+                            status.members().size()));
         }
+    }
+
+    /**
+     * Returns the pause before the next poll, which on Kubernetes is five requests. It grows with the time already waited, so that it
+     * adds little to any wait, and with the network, whose status takes more CPU to parse.
+     */
+    static Duration pollInterval(Duration waited, int masternodes) {
+        Duration ofLongWait =
+                Collections.min(List.of(waited.dividedBy(POLLS_PER_WAIT), LONG_WAIT_POLL_INTERVAL));
+        return Collections.max(
+                List.of(POLL_INTERVAL.multipliedBy(1 + masternodes / 10), ofLongWait));
     }
 
     private void showUsable(TimeNetwork desired, TimeNetworkStatus status) {
