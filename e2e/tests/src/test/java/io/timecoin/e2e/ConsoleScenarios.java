@@ -142,7 +142,7 @@ abstract class ConsoleScenarios {
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(keyedAddress);
             follow(page, "Rollout");
-            RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
+            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
             page.locator("#pause").click();
             assertThat(page.locator("#resume")).isVisible();

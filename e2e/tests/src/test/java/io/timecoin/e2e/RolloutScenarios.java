@@ -91,7 +91,7 @@ abstract class RolloutScenarios {
     }
 
     private void startAnUpgradeAndKillTheSupervisor() {
-        RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
+        RunningCommand upgrade = timenet.startProcess("upgrade", "--image", "time-node:1.2.1");
         Eventually.await(
                 "a masternode with the new version",
                 () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));

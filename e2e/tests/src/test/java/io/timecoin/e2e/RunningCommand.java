@@ -1,7 +1,6 @@
 package io.timecoin.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A child process. Its output goes to a file: a blocked read of a pipe could be neither timed out nor interrupted. */
-public final class RunningCommand implements AutoCloseable {
+public final class RunningCommand implements StartedCommand {
     /** Far more than any command takes on a busy machine. */
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -37,25 +36,9 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
+    @Override
     public boolean isAlive() {
         return process.isAlive();
-    }
-
-    /** Waits for a line that starts with the prefix, and fails if the command ends without one. */
-    public String awaitLine(String prefix) {
-        Eventually.await(
-                "\"%s\" from %s".formatted(prefix, command),
-                () -> !isAlive() || lines(prefix).findAny().isPresent());
-        List<String> found = lines(prefix).toList();
-        assertThat(found).as("lines with \"%s\" in:\n%s", prefix, output()).isNotEmpty();
-        return found.getFirst();
-    }
-
-    private Stream<String> lines(String prefix) {
-        String output = output();
-        return output.substring(0, output.lastIndexOf('\n') + 1)
-                .lines()
-                .filter(line -> line.startsWith(prefix));
     }
 
     /** Sends SIGTERM and waits for the exit. */
@@ -65,6 +48,7 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /** Closes standard input and waits for the exit. A command that hangs is killed, and fails with a thread dump. */
+    @Override
     public CommandResult finish() {
         return finish(TIMEOUT);
     }
@@ -91,7 +75,8 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    private String output() {
+    @Override
+    public String output() {
         try {
             return new String(Files.readAllBytes(log), UTF_8);
         } catch (IOException e) {
@@ -133,6 +118,11 @@ public final class RunningCommand implements AutoCloseable {
             jcmd.destroyForcibly();
             Files.delete(dump);
         }
+    }
+
+    @Override
+    public String toString() {
+        return command.toString();
     }
 
     /** Kills the command and its children if it still runs. */

@@ -67,7 +67,7 @@ abstract class ScalingScenarios {
     }
 
     private void killTheSupervisorDuringAJoin(Path manifest) {
-        RunningCommand up = timenet.start("up", manifest.toString());
+        RunningCommand up = timenet.startProcess("up", manifest.toString());
         Eventually.await("a masternode that joins", () -> status().scaling() != null);
         timenet.killSupervisor();
         assertThat(up.terminate().output()).doesNotContain("MasternodeJoined");

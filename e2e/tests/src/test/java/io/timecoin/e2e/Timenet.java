@@ -124,7 +124,7 @@ public final class Timenet implements Reportable {
 
     /** Runs a command and waits for its end. It gets a process of its own only on a simulated machine. */
     public CommandResult run(String... arguments) {
-        return prefix.isEmpty() ? inProcess().run(arguments) : start(arguments).finish();
+        return prefix.isEmpty() ? inProcess().run(arguments) : startProcess(arguments).finish();
     }
 
     private InProcessCommand inProcess() {
@@ -169,8 +169,13 @@ public final class Timenet implements Reportable {
         return new InProcessCommand(TimeCli::run, directories()).output(arguments);
     }
 
-    /** Starts a command as a process, and does not wait for it. */
-    public RunningCommand start(String... arguments) {
+    /** Starts a command, and does not wait for it. It gets a process of its own only on a simulated machine. */
+    public StartedCommand start(String... arguments) {
+        return prefix.isEmpty() ? inProcess().start(arguments) : startProcess(arguments);
+    }
+
+    /** Starts a command as a process, which a test can send signals. */
+    public RunningCommand startProcess(String... arguments) {
         return start(io.timecoin.timenet.Timenet.class, arguments);
     }
 

@@ -160,7 +160,7 @@ class MembershipIT {
           peers: [{address: "%s"}]
           masternodes: [{name: free, tier: Free}]
           rollout:
-            gates: {interval: 1s, handshakes: {stableFor: 4s}}
+            gates: {handshakes: {stableFor: 4s}}
         """
                 .formatted(
                         second.namespace(),

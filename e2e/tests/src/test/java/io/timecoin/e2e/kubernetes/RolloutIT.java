@@ -12,6 +12,7 @@ import io.timecoin.e2e.CommandResult;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Load;
 import io.timecoin.e2e.RunningCommand;
+import io.timecoin.e2e.StartedCommand;
 import io.timecoin.e2e.Timenet;
 import io.timecoin.node.status.NodeStatus;
 import java.net.URI;
@@ -136,7 +137,7 @@ class RolloutIT {
         network.patch("{\"spec\":{\"rollout\":{\"canary\":1,\"promotion\":\"Manual\"}}}");
         assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
                 .contains("WaveStarted: wave 1 of 4", "timenet promote");
-        try (RunningCommand upgrade = timenet.start(network.withOptions("promote"))) {
+        try (StartedCommand upgrade = timenet.start(network.withOptions("promote"))) {
             network.await(
                     "in its second wave",
                     status -> status.rollout() != null && status.rollout().wave() == 2);
@@ -178,7 +179,7 @@ class RolloutIT {
     void itsConsoleShowsTheChainAndPausesIt() throws Exception {
         network.patch("{\"spec\": {\"console\": {\"enabled\": true}}}");
         network.await("with a console", status -> TestNetwork.isTrue(status, "ConsoleAvailable"));
-        try (RunningCommand forward = timenet.start(network.withOptions("console"));
+        try (RunningCommand forward = timenet.startProcess(network.withOptions("console"));
                 HttpClient http = HttpClient.newHttpClient()) {
             URI console = URI.create(forward.awaitLine("http"));
             NodeStatus.RecentBlock block =

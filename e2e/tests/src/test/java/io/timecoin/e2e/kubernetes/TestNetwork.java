@@ -138,7 +138,7 @@ final class TestNetwork implements Reportable {
           - {name: bronze, tier: Bronze, replicas: 1, %3$s}
           - {name: free, tier: Free, replicas: 1, %3$s}
           rollout:
-            gates: {interval: 1s, handshakes: {stableFor: 4s}}
+            gates: {handshakes: {stableFor: 4s}}
         """
                 .formatted(name, namespace, pool);
     }
