@@ -66,8 +66,14 @@ record OutsideProject(Path folder) {
                         .resolve("PaymentTest.java"),
                 source);
         Files.writeString(project.resolve("pom.xml"), pom(dist, dependency));
-        return maven(
-                project, java, "--show-version", "-Dmaven.repo.local=" + localRepository(), "test");
+        Path repository = localRepository();
+        try {
+            return maven(
+                    project, java, "--show-version", "-Dmaven.repo.local=" + repository, "test");
+        } finally {
+            // JUnit would warn of each of its links.
+            StateFiles.deleteTree(repository);
+        }
     }
 
     /** Deploys the module with the profile of {@code timenet release}, in a copy: the checkout is being built. */
