@@ -84,18 +84,13 @@ abstract class ConsoleScenarios {
 
     @Test
     void aPaymentIsFoundByWhatTheWalletPrinted() {
-        timenet.shell(
-                        "./time-cli wallet create && ./timenet faucet $(./time-cli wallet addresses) 100")
-                .succeeded();
+        timenet.run("faucet", timenet.cliWithWallet("wallet", "create"), "100").succeeded();
         String txid =
-                timenet.shell(
-                                "exec 2>/dev/null; ./time-cli send $(./time-cli wallet new-address) 12.5")
-                        .succeeded()
-                        .output()
-                        .strip();
+                timenet.cliWithWallet(
+                        "send", timenet.cliWithWallet("wallet", "new-address"), "12.5");
+
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(address());
-
             page.getByRole(AriaRole.SEARCHBOX).fill(txid);
             page.keyboard().press("Enter");
 

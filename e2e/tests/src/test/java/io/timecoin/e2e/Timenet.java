@@ -3,6 +3,7 @@ package io.timecoin.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.release.Release;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs the packaged {@code timenet} with its own directories, isolated from the other networks on this machine. */
 public final class Timenet implements Reportable {
@@ -31,6 +33,8 @@ public final class Timenet implements Reportable {
     private static final int FIRST_BASE = 20_000;
 
     private static final int LAST_BASE = 32_700;
+
+    private static final String PASSPHRASE = "of a test";
 
     private final Path folder;
 
@@ -169,6 +173,15 @@ public final class Timenet implements Reportable {
         return new InProcessCommand(TimeCli::run, directories()).output(arguments);
     }
 
+    /** Like {@link #cli}, for a command that opens a wallet. The passphrase is that of {@link #shell}. */
+    public String cliWithWallet(String... arguments) {
+        Path passphrase = file("passphrase");
+        StateFiles.writeText(passphrase, PASSPHRASE);
+        return cli(
+                Stream.concat(Stream.of(arguments), Stream.of("--passphrase-file=" + passphrase))
+                        .toArray(String[]::new));
+    }
+
     /** Starts a command, and does not wait for it. It gets a process of its own only on a simulated machine. */
     public StartedCommand start(String... arguments) {
         return prefix.isEmpty() ? inProcess().start(arguments) : startProcess(arguments);
@@ -210,7 +223,7 @@ public final class Timenet implements Reportable {
             throw new UncheckedIOException(e);
         }
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", line).directory(checkout.toFile());
-        shell.environment().put("TIME_WALLET_PASSPHRASE", "of a test");
+        shell.environment().put("TIME_WALLET_PASSPHRASE", PASSPHRASE);
         return run(shell);
     }
 

@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,7 +64,7 @@ abstract class WalletScenarios {
                         timenet.file("key.pem"),
                         PrivateKeyText.format(Bytes.fromHex("07".repeat(32))));
         String join = "masternode join --name mine --key " + key + " --tier ";
-        Files.writeString(timenet.file("passphrase"), "of a test");
+
         faucet(owner("wallet create"), "5000");
         Eventually.await(
                 "free change and standbys",
@@ -113,10 +112,12 @@ abstract class WalletScenarios {
 
             assertThat(bronzeMasternodes()).isEqualTo(1);
             assertThat(guest.stateFolder()).doesNotExist();
-            String cli = "TIME_WALLET=guest ./time-cli ";
-            shell(cli + "wallet create");
-            shell(cli + "wallet import " + find("(?<=kept in )[^;]+", left) + "/funding.pem");
-            assertThat(json(shell(cli + "wallet balance -o json")).path("spendable").doubleValue())
+            wallet("guest", "wallet create");
+            wallet("guest", "wallet import " + find("(?<=kept in )[^;]+", left) + "/funding.pem");
+            assertThat(
+                            json(wallet("guest", "wallet balance -o json"))
+                                    .path("spendable")
+                                    .doubleValue())
                     .isGreaterThan(1000);
         } finally {
             guest.down();
@@ -154,13 +155,11 @@ abstract class WalletScenarios {
 
     /** Runs {@code time-cli} with the wallet of a masternode's owner. */
     private String owner(String arguments) {
-        return timenet.cli(
-                Stream.concat(
-                                Stream.of(arguments.split(" ")),
-                                Stream.of(
-                                        "--wallet=" + timenet.file("owner"),
-                                        "--passphrase-file=" + timenet.file("passphrase")))
-                        .toArray(String[]::new));
+        return wallet("owner", arguments);
+    }
+
+    private String wallet(String name, String arguments) {
+        return timenet.cliWithWallet((arguments + " --wallet=" + timenet.file(name)).split(" "));
     }
 
     private static JsonNode json(String text) {

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -61,7 +62,7 @@ class DisasterRecoveryIT {
         network.apply(network.yaml("Delete"));
         store.start("backups");
         network.awaitComplete();
-        String cold = cli("wallet create 2> /dev/null");
+        String cold = wallet("wallet create");
 
         Load.during(timenet.start(network.withOptions(Load.arguments(5))), () -> backUp(cold));
         JsonNode backup = json(store.rclone("cat", "store:backups", "--include=manifest.json"));
@@ -79,7 +80,7 @@ class DisasterRecoveryIT {
 
         network.apply(yaml(cold, 0) + restoreSpec());
         awaitCollateral(CollateralState.RELEASED);
-        cli("send " + PAYEE + " 1400");
+        wallet("send " + PAYEE + " 1400");
         Eventually.await("the spent collateral", () -> network.status().collateral().isEmpty());
         assertThat(cli("get-balance " + PAYEE)).startsWith("1400");
     }
@@ -207,21 +208,35 @@ class DisasterRecoveryIT {
     }
 
     private void assertBalance(String spendable, String locked) {
-        JsonNode balance = json(cli("wallet balance -o json 2>/dev/null"));
+        JsonNode balance = json(wallet("wallet balance -o json"));
         assertThat(balance.path("spendable").decimalValue()).isEqualByComparingTo(spendable);
         assertThat(balance.path("locked").decimalValue()).isEqualByComparingTo(locked);
     }
 
-    /** Runs {@code time-cli} outside the cluster, with the client token. */
+    /** Runs {@code time-cli} as a process, whose environment names the node. */
     private String cli(String arguments) {
+        return withNode((url, token) ->
+                shell(
+                        "TIME_RPC_URL=%s TIME_RPC_COOKIE=%s ./time-cli %s"
+                                .formatted(url, token, arguments)));
+    }
+
+    private String wallet(String arguments) {
+        return withNode((url, token) ->
+                timenet.cliWithWallet(
+                        "%s --rpc-url=%s --rpc-cookie=%s"
+                                .formatted(arguments, url, token)
+                                .split(" ")));
+    }
+
+    /** Gives a client outside the cluster the URL of a node, and the file with the client token. */
+    private String withNode(BiFunction<String, Path, String> client) {
         try (LocalPortForward rpc = network.forward("gold-0")) {
             Path token =
                     Files.writeString(
                             folder.resolve("token"),
                             network.secret(new Names("testnet").rpcClientSecret(), "token"));
-            return shell(
-                    "TIME_RPC_URL=http://127.0.0.1:%d TIME_RPC_COOKIE=%s ./time-cli %s"
-                            .formatted(rpc.getLocalPort(), token, arguments));
+            return client.apply("http://127.0.0.1:" + rpc.getLocalPort(), token);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
