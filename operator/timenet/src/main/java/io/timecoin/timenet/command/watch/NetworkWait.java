@@ -23,7 +23,11 @@ import java.util.stream.Stream;
 /** Waits for a network to reach the requested state, and prints its progress and events meanwhile. */
 public final class NetworkWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** Often enough for a progress line that counts seconds. */
     private static final Duration LONG_WAIT_POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** The time already waited is divided by this, so that a pause adds about 3 % to a wait. */
     private static final int POLLS_PER_WAIT = 30;
 
     /** How long to wait for a rollout's final event, which the operator may have failed to write. */
