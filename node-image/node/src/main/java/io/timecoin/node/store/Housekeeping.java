@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -23,6 +24,9 @@ public final class Housekeeping implements AutoCloseable {
 
     /** Lets the payments that were waiting for the block go first. */
     private static final Duration INDEX_AFTER = Duration.ofMillis(100);
+
+    /** The longest further delay. All masternodes commit together, and a payment needs a quorum that is not indexing. */
+    private static final Duration INDEX_JITTER = Duration.ofMillis(400);
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
@@ -99,7 +103,11 @@ public final class Housekeeping implements AutoCloseable {
     private boolean await(Duration pause) throws InterruptedException {
         boolean isWoken = wakeUps.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
         wakeUps.drainPermits();
-        return !closing.await(isWoken ? INDEX_AFTER.toNanos() : 0, TimeUnit.NANOSECONDS);
+        return !closing.await(isWoken ? indexDelayNanos() : 0, TimeUnit.NANOSECONDS);
+    }
+
+    private static long indexDelayNanos() {
+        return INDEX_AFTER.toNanos() + ThreadLocalRandom.current().nextLong(INDEX_JITTER.toNanos());
     }
 
     /** Returns whether there was anything to index, to prune or to migrate. */

@@ -41,7 +41,7 @@ final class DatabaseOptions implements AutoCloseable {
     /** Buffers per column family. All writes stop while that many await a flush, and a full block fills two in a row. */
     private static final int WRITE_BUFFERS = 3;
 
-    /** Total bytes across column families, above which the largest buffer is flushed. */
+    /** Total bytes across column families, above which the oldest buffer is flushed. */
     private static final long ALL_WRITE_BUFFERS = 10L << 20;
 
     /** Bytes of log to replay at startup, above which the oldest buffer is flushed. */
@@ -76,6 +76,9 @@ final class DatabaseOptions implements AutoCloseable {
 
     /** Buffer bytes for each file being compacted or written; the defaults are 2 MB and 1 MB. */
     private static final long FILE_BUFFER = 256L << 10;
+
+    /** Bytes after which a growing SST file is written back. Syncing megabytes at its end would stall the log, and so every payment. */
+    private static final long SYNC_BYTES = 256L << 10;
 
     /** Files kept open; a chain with more files reopens old ones on demand. */
     private static final int OPEN_FILES = 256;
@@ -141,6 +144,7 @@ final class DatabaseOptions implements AutoCloseable {
                         .setMaxFileOpeningThreads(1)
                         .setCompactionReadaheadSize(FILE_BUFFER)
                         .setWritableFileMaxBufferSize(FILE_BUFFER)
+                        .setBytesPerSync(SYNC_BYTES)
                         // Besides the event loop, only housekeeping writes, and rarely.
                         .setAllowConcurrentMemtableWrite(false)
                         .setEnableWriteThreadAdaptiveYield(false)
