@@ -203,12 +203,12 @@ final class TestNetwork implements Reportable {
         return await(
                 "complete",
                 status ->
-                        isAboutSpec(status)
-                                && status.rollout() != null
+                        status.rollout() != null
                                 && status.rollout().completedAt() != null
                                 && isTrue(status, "RolloutComplete")
                                 && isTrue(status, "HandshakesHealthy")
-                                && isTrue(status, "Ready"));
+                                && isTrue(status, "Ready")
+                                && isAboutSpec(status));
     }
 
     boolean isAboutSpec(TimeNetworkStatus status) {
