@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
-@Order(3)
+@Order(0)
 class OneNamespaceIT {
     private final TestCluster cluster;
     private final TestNetwork network;
