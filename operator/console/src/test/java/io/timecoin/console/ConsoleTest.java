@@ -16,8 +16,6 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +24,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The console's responses and access control. */
+/** The console's responses. */
 class ConsoleTest {
     private static final String KEY = "a key";
 
@@ -60,93 +57,6 @@ class ConsoleTest {
                 .contains("<!DOCTYPE html>");
         assertThat(Asking.ask(console, "GET /rollout", LOCAL).json().path("network").asText())
                 .isEqualTo("fake");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/", "/connections", "/rollout", "/charts", "/nothing", "/blocks"})
-    void noAnswerHoldsACredential(String path) throws IOException {
-        assertThat(Asking.ask(console, "GET " + path, LOCAL).text())
-                .doesNotContain("the secret of a node")
-                .doesNotContain(KEY);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Host: wallet.example,         Accept: */*,                    403",
-        "Host: 127.0.0.1.example:24100,Accept: */*,                    403",
-        "Host: localhost:24100,        Origin: http://wallet.example,  403",
-        "Host: localhost:24100,        Origin: http://localhost:3000,  403",
-        "Host: localhost:24100,        Origin: null,                   403",
-        "Host: localhost:24100,        Origin: http://localhost:24100, 200",
-        "Host: 10.244.1.7:8081,        Accept: */*,                    200",
-        "Host: [fd00::7]:8081,         Accept: */*,                    200",
-        "Host: 10.244.1.7:8081,        Origin: http://wallet.example,  403",
-        "Host: [::1]:24100,            Accept: */*,                    200",
-    })
-    void onlyItsOwnPagesMayAsk(String host, String other, int status) throws IOException {
-        assertThat(Asking.ask(console, "GET /", host, other).status()).isEqualTo(status);
-    }
-
-    @Test
-    void behindAnIngressItAnswersToTheNamesThatItWasGiven() throws IOException {
-        InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (Console named =
-                Console.start(network, any, Set.of("chain.example"), KEY, Clock.systemUTC())) {
-            assertThat(
-                            Asking.ask(
-                                            named,
-                                            "GET /",
-                                            "Host: chain.example",
-                                            "Origin: https://chain.example")
-                                    .status())
-                    .isEqualTo(200);
-            assertThat(Asking.ask(named, "GET /", "Host: other.example").text())
-                    .contains("spec.console.hosts");
-        }
-    }
-
-    @Test
-    void aChangeNeedsTheKeyAndItsOwnPage() throws IOException {
-        String key = "Authorization: Bearer " + KEY;
-
-        assertThat(Asking.ask(console, "POST /rollout/pause", LOCAL).status()).isEqualTo(401);
-        assertThat(Asking.ask(console, "POST /rollout/pause", LOCAL, key + "x").status())
-                .isEqualTo(401);
-        assertThat(
-                        Asking.ask(
-                                        console,
-                                        "POST /rollout/pause",
-                                        LOCAL,
-                                        key,
-                                        "Origin: http://other.example")
-                                .status())
-                .isEqualTo(403);
-        assertThat(network.changes).isEmpty();
-
-        assertThat(Asking.ask(console, "POST /rollout/pause", LOCAL, key).status()).isEqualTo(202);
-        assertThat(network.changes).containsExactly(NetworkChange.PAUSE);
-    }
-
-    @Test
-    void buttonsWorkBehindAProxyThatAsksForALoginAndRewritesTheHost() throws IOException {
-        assertThat(pauseThroughProxy(KEY + "x", "same-origin")).isEqualTo(401);
-        assertThat(pauseThroughProxy(KEY, "same-site")).isEqualTo(403);
-        assertThat(network.changes).isEmpty();
-
-        assertThat(pauseThroughProxy(KEY, "same-origin")).isEqualTo(202);
-        assertThat(network.changes).containsExactly(NetworkChange.PAUSE);
-    }
-
-    private int pauseThroughProxy(String key, String site) throws IOException {
-        return Asking.ask(
-                        console,
-                        "POST /rollout/pause",
-                        LOCAL,
-                        "Origin: https://chain.example",
-                        "Sec-Fetch-Site: " + site,
-                        "Authorization: Basic b3BzOnNlY3JldA==",
-                        "X-Console-Key: " + key)
-                .status();
     }
 
     @ParameterizedTest

@@ -285,9 +285,7 @@ class LauncherTest {
         jdk(tools.resolve("jdk 99"), "99");
         Path bare = Files.createDirectories(tools.resolve("bare"));
         for (String name : "cat cp dirname find head id mkdir mv rm sed touch".split(" ", -1)) {
-            Path program = Path.of("/usr/bin", name);
-            Files.createSymbolicLink(
-                    bare.resolve(name), Files.exists(program) ? program : Path.of("/bin", name));
+            script(bare.resolve(name), "#!/bin/sh\nPATH=/usr/bin:/bin exec " + name + " \"$@\"\n");
         }
         script(bare.resolve(manager), PACKAGE_MANAGER);
         script(bare.resolve("apt-cache"), "#!/bin/sh\n");
