@@ -3,8 +3,12 @@ package io.timecoin.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Polls for conditions, with a timeout that is long enough for a busy machine. */
 public final class Eventually {
@@ -29,5 +33,12 @@ public final class Eventually {
             LockSupport.parkNanos(pause + look);
             pause = Math.min(pause + FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
         }
+    }
+
+    /** Waits until the poll finds a value, and returns that value. */
+    public static <T> T find(String what, Supplier<Optional<T>> poll) {
+        List<T> found = new ArrayList<>();
+        await(what, () -> poll.get().map(found::add).isPresent());
+        return found.getFirst();
     }
 }

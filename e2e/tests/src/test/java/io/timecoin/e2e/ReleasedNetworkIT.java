@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +83,7 @@ class ReleasedNetworkIT {
 
     private void assertEveryConnectionOnceAndOneHash(Stored stored) {
         int masternodes = stored.masternodes();
-        TimeNetworkStatus status = requireNonNull(timenet.status().getStatus());
+        TimeNetworkStatus status = statusWithEveryAnswer();
         ConnectionCounts connections = requireNonNull(status.connections());
         List<Node> nodes = timenet.nodes(masternodes);
 
@@ -99,6 +100,17 @@ class ReleasedNetworkIT {
                                 .succeeded()
                                 .output())
                 .contains("nothing to do");
+    }
+
+    /** On a busy machine a node can miss the timeout of one poll, and its connections are then unknown. */
+    private TimeNetworkStatus statusWithEveryAnswer() {
+        return Eventually.find(
+                "an answer from every masternode",
+                () ->
+                        Optional.ofNullable(timenet.status().getStatus())
+                                .filter(status ->
+                                        status.members().stream()
+                                                .allMatch(member -> member.state() != null)));
     }
 
     private void assertTheWalletPaysFromItsCoins(Stored stored) throws IOException {
