@@ -42,8 +42,11 @@ record BlockCommitter(
     /** A block with this many UTXO changes takes over a millisecond to commit. */
     static final int MIN_PAUSED_CHANGES = 128;
 
-    /** The first turn leaves this long to the payments that waited for the block's votes, and each turn has as long for its commit. */
-    static final Duration TURN = Duration.ofMillis(20);
+    /**
+     * The first turn leaves this long to the payments that waited for the block's votes. Each turn has as long for its commit and the payments
+     * that queued behind it.
+     */
+    static final Duration TURN = Duration.ofMillis(60);
 
     /** Voters commit a quarter at a time, so that the others are a quorum that approves payments meanwhile. */
     static final int TURNS = 4;
