@@ -2,10 +2,12 @@ package io.timecoin.node.store.db;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -17,6 +19,8 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RateLimiterMode;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -80,6 +84,15 @@ final class DatabaseOptions implements AutoCloseable {
     /** Bytes after which a growing SST file is written back. Syncing megabytes at its end would stall the log, and so every payment. */
     private static final long SYNC_BYTES = 256L << 10;
 
+    /**
+     * Most bytes per second that compactions may read. RocksDB allows a twentieth of it, and more while they fall behind. Unpaced, each would
+     * take a whole core from payments for 100 ms. Flushes read nothing, so they are never slowed.
+     */
+    private static final long MAX_COMPACTION_RATE = 320L << 20;
+
+    /** The interval at which a paced compaction resumes, so that it runs for about 2 ms at a time. */
+    private static final Duration COMPACTION_SLICE_INTERVAL = Duration.ofMillis(10);
+
     /** Files kept open; a chain with more files reopens old ones on demand. */
     private static final int OPEN_FILES = 256;
 
@@ -112,6 +125,13 @@ final class DatabaseOptions implements AutoCloseable {
                     /* strictCapacityLimit= */ false,
                     HIGH_PRIORITY_RATIO);
     private final BloomFilter filter = new BloomFilter(BLOOM_BITS);
+    private final RateLimiter compactionPace =
+            new RateLimiter(
+                    MAX_COMPACTION_RATE,
+                    TimeUnit.MICROSECONDS.convert(COMPACTION_SLICE_INTERVAL),
+                    RateLimiter.DEFAULT_FAIRNESS,
+                    RateLimiterMode.READS_ONLY,
+                    /* autoTune= */ true);
     private final DBOptions database;
     private final ColumnFamilyOptions column;
     private final ColumnFamilyOptions index;
@@ -145,6 +165,7 @@ final class DatabaseOptions implements AutoCloseable {
                         .setCompactionReadaheadSize(FILE_BUFFER)
                         .setWritableFileMaxBufferSize(FILE_BUFFER)
                         .setBytesPerSync(SYNC_BYTES)
+                        .setRateLimiter(compactionPace)
                         // Besides the event loop, only housekeeping writes, and rarely.
                         .setAllowConcurrentMemtableWrite(false)
                         .setEnableWriteThreadAdaptiveYield(false)
@@ -246,6 +267,7 @@ final class DatabaseOptions implements AutoCloseable {
         column.close();
         index.close();
         database.close();
+        compactionPace.close();
         filter.close();
         cache.close();
     }
