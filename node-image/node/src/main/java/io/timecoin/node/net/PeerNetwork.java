@@ -62,16 +62,19 @@ public final class PeerNetwork {
     private final Transport transport = Transport.best();
     private final EventLoopGroup group = transport.newLoop("p2p");
     private final EventLoop loop = group.next();
+
+    /** Heap buffers are pooled too, because TLS takes one of 16 KiB for every record, however short. */
     private final ByteBufAllocator allocator =
             new PooledByteBufAllocator(
                     true,
-                    0,
-                    1,
+                    /* nHeapArena= */ 1,
+                    /* nDirectArena= */ 1,
                     PAGE_BYTES,
                     MAX_ORDER,
                     PooledByteBufAllocator.defaultSmallCacheSize(),
                     PooledByteBufAllocator.defaultNormalCacheSize(),
                     false);
+
     private final OpenConnections connections;
     private final FutureTask<LinkEncryption> encryption = new FutureTask<>(LinkEncryption::create);
     private final ChannelGroup channels = new DefaultChannelGroup(loop);

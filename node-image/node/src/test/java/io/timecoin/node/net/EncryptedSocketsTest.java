@@ -3,6 +3,7 @@ package io.timecoin.node.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
@@ -13,6 +14,7 @@ import io.timecoin.node.net.RecordingListener.Heard.Encrypted;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
 import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
@@ -26,6 +28,7 @@ import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -35,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +47,8 @@ import org.junit.jupiter.api.Test;
 /** Connections between nodes with and without encryption, and through a man in the middle. */
 class EncryptedSocketsTest {
     private static final int MEMBERS = 4;
+    private static final int TLS_RECORD_BYTES = 16 * 1_024;
+    private static final Message READY = new PeersResponse(List.of("ready"));
     private static final String REFERENCE_HANDSHAKE =
             "{\"Handshake\":{\"magic\":[84,73,77,69],\"protocol_version\":1,\"network\":\"mainnet\"}}\n";
 
@@ -168,6 +174,48 @@ class EncryptedSocketsTest {
 
     @Test
     void longMessagesPassAnEncryptedConnectionInBothDirections() throws Exception {
+        EncryptedPair pair = encryptedPair();
+        Message full = new PeersResponse(Collections.nCopies(1_000, "h".repeat(200)));
+
+        pair.dialler().send(full);
+        pair.acceptor().send(full);
+
+        assertThat(pair.acceptor().heard().nextMessage()).isEqualTo(full);
+        assertThat(pair.dialler().heard().nextMessage()).isEqualTo(full);
+    }
+
+    @Test
+    void aShortMessageAllocatesLessThanATlsRecord() throws Exception {
+        EncryptedPair pair = encryptedPair();
+        int messages = 200;
+        long before = pair.dialler().allocatedBytes();
+
+        for (int i = 0; i < messages; i++) {
+            pair.dialler().send(READY);
+            assertThat(pair.acceptor().heard().nextMessage()).isEqualTo(READY);
+        }
+
+        assertThat((pair.dialler().allocatedBytes() - before) / messages)
+                .isLessThan(TLS_RECORD_BYTES);
+    }
+
+    private record EncryptedPair(Endpoint dialler, Endpoint acceptor) {}
+
+    private record Endpoint(PeerNetwork network, ConnectionId connection, RecordingListener heard) {
+        void send(Message message) {
+            network.send(connection, message);
+        }
+
+        /** Returns the heap bytes that the network's I/O thread has allocated so far. */
+        long allocatedBytes() {
+            ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+            CompletableFuture<Long> bytes = new CompletableFuture<>();
+            network.batch(() -> bytes.complete(threads.getCurrentThreadAllocatedBytes()));
+            return bytes.join();
+        }
+    }
+
+    private EncryptedPair encryptedPair() throws Exception {
         RecordingListener ofOne = new RecordingListener();
         RecordingListener ofOther = new RecordingListener();
         PeerNetwork one = network(ofOne);
@@ -183,21 +231,15 @@ class EncryptedSocketsTest {
         Encrypted there = ofOther.next(Encrypted.class);
         assertThat(here.binding()).isEqualTo(there.binding());
 
-        Message full = new PeersResponse(Collections.nCopies(1_000, "h".repeat(200)));
-        Message ready = new PeersResponse(List.of("ready"));
         other.handshakeDone(in.id(), WireLimits.LINE_BYTES, Encoding.JSON);
-        other.send(in.id(), ready);
+        other.send(in.id(), READY);
         one.handshakeDone(out.id(), WireLimits.LINE_BYTES, Encoding.JSON);
-        one.send(out.id(), ready);
+        one.send(out.id(), READY);
         // A message received after handshakeDone proves that the call has taken effect.
-        assertThat(ofOne.nextMessage()).isEqualTo(ready);
-        assertThat(ofOther.nextMessage()).isEqualTo(ready);
-
-        one.send(out.id(), full);
-        other.send(in.id(), full);
-
-        assertThat(ofOther.nextMessage()).isEqualTo(full);
-        assertThat(ofOne.nextMessage()).isEqualTo(full);
+        assertThat(ofOne.nextMessage()).isEqualTo(READY);
+        assertThat(ofOther.nextMessage()).isEqualTo(READY);
+        return new EncryptedPair(
+                new Endpoint(one, out.id(), ofOne), new Endpoint(other, in.id(), ofOther));
     }
 
     private byte[] offer() {
