@@ -220,8 +220,7 @@ public final class LockHandover {
 
     /** Handles a received transaction, which a report may list. */
     public void onTransaction(Hash txid, Transaction transaction) {
-        List<ReceivedReport> lacking =
-                reports.all().stream().filter(report -> report.lacks(txid)).toList();
+        List<ReceivedReport> lacking = reports.lacking(txid);
         if (lacking.isEmpty()) {
             return;
         }

@@ -43,9 +43,14 @@ final class ReceivedReports {
     }
 
     List<ReceivedReport> all() {
+        return bySet.values().stream().flatMap(ofSet -> ofSet.values().stream()).toList();
+    }
+
+    /** Returns the reports that name this payment and still miss it. Called for every gossiped payment. */
+    List<ReceivedReport> lacking(Hash txid) {
         return bySet.isEmpty()
                 ? List.of()
-                : bySet.values().stream().flatMap(ofSet -> ofSet.values().stream()).toList();
+                : all().stream().filter(report -> report.lacks(txid)).toList();
     }
 
     /** Discards the reports of sets before this one, and of sets that the chain no longer retains. */

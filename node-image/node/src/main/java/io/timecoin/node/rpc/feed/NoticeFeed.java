@@ -18,16 +18,16 @@ public final class NoticeFeed {
      */
     public void publish(Topic topic, Supplier<Notice> notice, Supplier<Stream<String>> addresses) {
         List<Subscription> interested = new ArrayList<>();
+        boolean needsAddresses = false;
         for (Subscription subscription : subscriptions) {
             if (subscription.topic() == topic) {
                 interested.add(subscription);
+                needsAddresses |= subscription.isByAddress();
             }
         }
         if (!interested.isEmpty()) {
             Notice made =
-                    interested.stream().anyMatch(Subscription::isByAddress)
-                            ? notice.get().withSubjects(addresses.get())
-                            : notice.get();
+                    needsAddresses ? notice.get().withSubjects(addresses.get()) : notice.get();
             interested.forEach(subscription -> subscription.offer(made));
         }
     }

@@ -113,10 +113,13 @@ public final class SubscribedClient {
 
     /** Returns the next queued notification, if any. */
     public synchronized Optional<String> next() {
-        return subscriptions.values().stream()
-                .map(Subscription::next)
-                .flatMap(Optional::stream)
-                .findFirst();
+        for (Subscription subscription : subscriptions.values()) {
+            Optional<String> next = subscription.next();
+            if (next.isPresent()) {
+                return next;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Ends all subscriptions and rejects new ones. */

@@ -127,10 +127,14 @@ public record AccessControl(
     }
 
     private static boolean presentsOneOf(List<BearerToken> tokens, Request request) {
-        return request.header(HttpHeaderNames.AUTHORIZATION)
-                .or(() -> offeredSecret(request))
-                .filter(header -> tokens.stream().anyMatch(known -> known.matches(header)))
-                .isPresent();
+        Optional<String> presented =
+                request.header(HttpHeaderNames.AUTHORIZATION).or(() -> offeredSecret(request));
+        for (BearerToken known : tokens) {
+            if (presented.isPresent() && known.matches(presented.get())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -70,7 +70,11 @@ public final class Payload {
 
     /** Returns the length in bytes. */
     long length() {
-        return chunks.stream().mapToLong(chunk -> chunk.length).sum();
+        long length = 0;
+        for (byte[] chunk : chunks) {
+            length += chunk.length;
+        }
+        return length;
     }
 
     /** Wraps the chunks without copying them. */

@@ -25,8 +25,11 @@ public final class JournalCodec {
 
     /** Joins {@linkplain #encode encoded} entries into a row. */
     public static Bytes row(List<Bytes> entries) {
-        BincodeWriter out =
-                new BincodeWriter(Long.BYTES + entries.stream().mapToLong(Bytes::length).sum());
+        long length = Long.BYTES;
+        for (Bytes entry : entries) {
+            length += entry.length();
+        }
+        BincodeWriter out = new BincodeWriter(length);
         return out.list(entries, out::raw).toBytes();
     }
 
