@@ -93,6 +93,12 @@ final class DatabaseOptions implements AutoCloseable {
     /** The interval at which a paced compaction resumes, so that it runs for about 2 ms at a time. */
     private static final Duration COMPACTION_SLICE_INTERVAL = Duration.ofMillis(10);
 
+    /**
+     * Bytes per second to which writes slow down while compactions are behind. It would default to {@link #MAX_COMPACTION_RATE}, which slows
+     * nothing, and writes would then stop for up to a second.
+     */
+    private static final long DELAYED_WRITE_RATE = 16L << 20;
+
     /** Files kept open; a chain with more files reopens old ones on demand. */
     private static final int OPEN_FILES = 256;
 
@@ -166,6 +172,7 @@ final class DatabaseOptions implements AutoCloseable {
                         .setWritableFileMaxBufferSize(FILE_BUFFER)
                         .setBytesPerSync(SYNC_BYTES)
                         .setRateLimiter(compactionPace)
+                        .setDelayedWriteRate(DELAYED_WRITE_RATE)
                         // Besides the event loop, only housekeeping writes, and rarely.
                         .setAllowConcurrentMemtableWrite(false)
                         .setEnableWriteThreadAdaptiveYield(false)
