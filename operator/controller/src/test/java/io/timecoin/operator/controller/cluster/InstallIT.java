@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
@@ -73,7 +74,7 @@ class InstallIT {
                             .replace("rollout:", "networkPolicy: {enabled: false}\n  rollout:"),
                     Behaviour.GOOD);
 
-            cluster.awaitTrue("without a policy", cluster::hasNoNetworkPolicy);
+            cluster.awaitTrue("without a policy", () -> cluster.all(NetworkPolicy.class).isEmpty());
             assertThat(cluster.status().phase()).isEqualTo(Phase.RUNNING);
         }
     }

@@ -5,14 +5,11 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
@@ -166,20 +163,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     void createClaim(String name) {
-        client.resource(
-                        new PersistentVolumeClaimBuilder()
-                                .withNewMetadata()
-                                .withName(name)
-                                .withNamespace(namespace)
-                                .endMetadata()
-                                .withNewSpec()
-                                .withAccessModes("ReadWriteOnce")
-                                .withNewResources()
-                                .addToRequests("storage", new Quantity("1Gi"))
-                                .endResources()
-                                .endSpec()
-                                .build())
-                .create();
+        client.resource(TestObjects.claim(namespace, name)).create();
     }
 
     /** Marks the Job as succeeded, as the Job controller would. */
@@ -335,10 +319,6 @@ final class TestCluster implements AutoCloseable {
         client.resource(object).withGracePeriod(0).delete();
     }
 
-    boolean hasNoNetworkPolicy() {
-        return all(NetworkPolicy.class).isEmpty();
-    }
-
     /** A StatefulSet of another network of this namespace. */
     Optional<StatefulSet> firstStatefulSetOf(String network) {
         return client
@@ -393,10 +373,6 @@ final class TestCluster implements AutoCloseable {
         return client.v1().events().inNamespace(namespace).list().getItems().stream()
                 .map(Event::getReason)
                 .toList();
-    }
-
-    static void pause() {
-        Polling.pause();
     }
 
     @Override

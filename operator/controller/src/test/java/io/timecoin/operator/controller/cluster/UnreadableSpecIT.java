@@ -129,7 +129,7 @@ class UnreadableSpecIT {
         Instant end = Instant.now().plus(LIMIT);
         while (!condition.getAsBoolean()) {
             assertThat(Instant.now()).as("the time by which it is %s", what).isBefore(end);
-            TestCluster.pause();
+            Polling.pause();
         }
     }
 
