@@ -205,7 +205,7 @@ class AtMostOnceTest {
                 frozen.add(coin.outpoint());
                 return;
             }
-            Signer owner = Objects.requireNonNull(file.wallet().keys().get(coin.owner())).signer();
+            Signer owner = Objects.requireNonNull(file.keys().get(coin.owner())).signer();
             List<TxOutput> outputs =
                     List.of(Spending.output(coin.value() / 2, MemoryNode.stranger(0)));
             node.accept(

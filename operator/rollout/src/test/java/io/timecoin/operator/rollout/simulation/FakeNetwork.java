@@ -262,8 +262,7 @@ public final class FakeNetwork {
 
     /** Masternodes stop one at a time. On a halted chain they stop without asking. */
     private void letOneGo() {
-        int live = live();
-        if (asks && (live == 0 || live > quorum().votes())) {
+        if (asks && (live() == 0 || live() > quorum().votes())) {
             nodes.values().stream()
                     .filter(node -> node.waitsToStop && !node.needed)
                     .findFirst()
@@ -324,9 +323,11 @@ public final class FakeNetwork {
     private void decideBlocks() {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
             Instant slot = genesis.plus(interval.multipliedBy(height + 1));
+            if (now.plus(clockError).isBefore(slot.plus(COMMIT))) {
+                return;
+            }
             List<FakeNode> voters = voters();
-            if (now.plus(clockError).isBefore(slot.plus(COMMIT))
-                    || voters.size() < quorum().votes()) {
+            if (voters.size() < quorum().votes()) {
                 return;
             }
             height++;
