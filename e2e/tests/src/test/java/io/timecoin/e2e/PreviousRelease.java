@@ -91,13 +91,20 @@ public record PreviousRelease(Path folder) {
         StateFiles.deleteTree(folder);
         git("clone", "--quiet", "--no-checkout", ".", checkout().toString()).succeeded();
         git("-C", checkout().toString(), "checkout", "--quiet", "--detach", COMMIT).succeeded();
-        // The linter is most of the build's time, and changes no class file.
         Path pom = checkout().resolve("pom.xml");
-        Files.writeString(
-                pom, Files.readString(pom).replaceFirst("<arg>-Xplugin:ErrorProne.*", ""));
+        Files.writeString(pom, withoutLinter(Files.readString(pom)));
         ProcessBuilder build = timenet("image", "build");
         build.environment().putAll(directories().asEnvironment());
         Command.run(build);
+    }
+
+    /**
+     * The linter is most of the build's time, and changes no class file. It must not be downloaded either: this run's own Maven fetches
+     * it at the same time, and two Mavens that write one file of the local repository fail.
+     */
+    private static String withoutLinter(String pom) {
+        return pom.replaceFirst("<arg>-Xplugin:ErrorProne.*", "")
+                .replaceFirst("(?s)<annotationProcessorPaths>.*?</annotationProcessorPaths>", "");
     }
 
     /** A command line for the release's own {@code ./timenet}. */
