@@ -53,6 +53,7 @@ record MasternodeTable(
             case ContainerState.Running _ when waitsToStop.isPresent() ->
                     "waits to stop " + waitsToStop.get();
             case ContainerState.Running _ when node.ready() -> "ready";
+            case ContainerState.Running _ when node.health().isSlow() -> "not responding";
             case ContainerState.Running _ ->
                     MemberStates.of(Network.of(observed, observed.at()), node)
                             .map(MemberStates::describe)
