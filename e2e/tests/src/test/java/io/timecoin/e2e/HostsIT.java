@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the release's Debian package on hosts with systemd. */
-@Order(7)
+@Order(8)
 class HostsIT {
     private static final String RELEASED = Host.GIVEN + "time-node.deb";
     private static final String NEXT = Host.GIVEN + "next.deb";

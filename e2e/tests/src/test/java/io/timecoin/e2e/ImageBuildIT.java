@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The output of {@code timenet image build}: local images, archives, and images in a registry. */
-@Order(2)
+@Order(3)
 class ImageBuildIT {
     /** Size limit of the compressed node archive. */
     private static final long NODE_BYTES = 80L << 20;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One local network is upgraded, watched in the console, and scaled. Each group of tests also passes alone. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(2)
+@Order(1)
 class LocalNetworkIT {
     private final Timenet timenet;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the output of {@code timenet release} without access to a JDK or the checkout. */
-@Order(1)
+@Order(2)
 class ReleaseIT {
     @TempDir static Path folder;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each command of the local tour from its page, and checks that the output matches the page. */
-@Order(2)
+@Order(1)
 class TourIT {
     /** The rest of the page requires a cluster. */
     private static final String END = "## The same on Kubernetes";

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The {@code time-testnet} container and its Testcontainers module, with the examples of docs/testing.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
-@Order(8)
+@Order(9)
 class TestnetIT {
     private static final String IMAGE = "time-testnet:1.2.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");

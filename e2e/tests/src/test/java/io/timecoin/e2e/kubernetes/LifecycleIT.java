@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(6)
+@Order(7)
 class LifecycleIT {
     private static final String KINDS =
             "tnet,statefulset,pod,service,configmap,secret,pvc,pdb,networkpolicy,controllerrevision";

@@ -36,11 +36,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A network spread over workers in several zones. */
+/**
+ * A network spread over workers in several zones. It starts after the tour and the console's tests: a starting kind cluster takes most
+ * of the CPU, and Chromium cancels its requests when Docker adds a network interface.
+ */
 @OnCluster(ClusterLayout.THREE_ZONES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(4)
+@Order(6)
 class WorkersIT {
     private static final int ZONES = 3;
     private static final ExternalProgram DOCKER =
