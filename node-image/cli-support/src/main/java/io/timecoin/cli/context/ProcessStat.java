@@ -4,14 +4,19 @@ package io.timecoin.cli.context;
  * Holds fields of Linux's {@code /proc/PID/stat}; see proc_pid_stat(5).
  *
  * @param state the state of the main thread
+ * @param isExiting whether the main thread has begun to exit, or has exited
  * @param startTicks clock ticks between the boot and the start of the process
  */
-record ProcessStat(String state, int threads, long startTicks) {
+record ProcessStat(String state, boolean isExiting, int threads, long startTicks) {
     private static final String ZOMBIE = "Z";
+
+    /** The kernel's flag {@code PF_EXITING}. */
+    private static final long EXITING = 0x4;
 
     /** Indexes after the program's name, which may contain spaces and parentheses. */
     private static final int STATE = 0;
 
+    private static final int FLAGS = 6;
     private static final int THREADS = 17;
     private static final int START_TICKS = 19;
 
@@ -19,6 +24,7 @@ record ProcessStat(String state, int threads, long startTicks) {
         String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
         return new ProcessStat(
                 fields[STATE],
+                (Long.parseLong(fields[FLAGS]) & EXITING) != 0,
                 Integer.parseInt(fields[THREADS]),
                 Long.parseLong(fields[START_TICKS]));
     }

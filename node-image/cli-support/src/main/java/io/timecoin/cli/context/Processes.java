@@ -65,7 +65,9 @@ public final class Processes {
 
     private static boolean isSame(ProcessHandle handle, ProcessRecord record, Path folder) {
         return record.birth() == null
-                ? startedAt(handle, record.startedAt()) || hasWorkingDirectory(handle, folder)
+                ? startedAt(handle, record.startedAt())
+                        || hasWorkingDirectory(handle, folder)
+                        || isExiting(handle)
                 : birth(handle).filter(record.birth()::equals).isPresent();
     }
 
@@ -83,6 +85,11 @@ public final class Processes {
         } catch (IOException unknown) {
             return false;
         }
+    }
+
+    /** An exiting process has lost its working directory, but may still hold ports and locks, so it counts as the recorded one. */
+    private static boolean isExiting(ProcessHandle handle) {
+        return stat(handle).filter(ProcessStat::isExiting).isPresent();
     }
 
     /** Returns the boot ID and the process's start tick, if the system has /proc. */

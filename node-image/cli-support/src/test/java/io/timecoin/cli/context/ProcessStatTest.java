@@ -18,8 +18,16 @@ class ProcessStatTest {
     }
 
     @Test
+    void aProcessIsExitingOnlyWithTheKernelsFlag() {
+        String exiting = LINE.formatted("java", "R", 30);
+
+        assertThat(ProcessStat.parse(exiting).isExiting()).isTrue();
+        assertThat(ProcessStat.parse(exiting.replace("4228108", "4194560")).isExiting()).isFalse();
+    }
+
+    @Test
     void aNameMayContainSpacesAndParentheses() {
         assertThat(ProcessStat.parse(LINE.formatted("a) Z (b", "S", 30)))
-                .isEqualTo(new ProcessStat("S", 30, 88_210));
+                .isEqualTo(new ProcessStat("S", true, 30, 88_210));
     }
 }

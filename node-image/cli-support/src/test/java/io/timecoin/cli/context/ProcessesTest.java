@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,41 @@ class ProcessesTest {
         process.destroyForcibly().waitFor();
 
         assertThat(Processes.find(record, folder)).isEmpty();
+    }
+
+    /** A JVM has no working directory once its first thread has exited. Repeated, because the other threads follow quickly. */
+    @RepeatedTest(10)
+    void aProcessThatVersion100StartedIsFoundUntilItsLastThreadHasExited() throws IOException {
+        Process jvm = startJvm();
+        ProcessRecord old = clockSet(withoutBirth(Processes.record(jvm.toHandle(), "revision", 0)));
+
+        jvm.toHandle().destroyForcibly();
+        while (Processes.find(old, folder).isPresent()) {
+            Thread.onSpinWait();
+        }
+
+        assertThat(Processes.isRunning(jvm.pid())).isFalse();
+    }
+
+    private Process startJvm() throws IOException {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        String classPath = System.getProperty("java.class.path");
+        Process jvm =
+                new ProcessBuilder(java.toString(), "-cp", classPath, Idle.class.getName())
+                        .directory(folder.toFile())
+                        .start();
+        assertThat(jvm.inputReader().readLine()).isEqualTo("started");
+        return jvm;
+    }
+
+    /** Runs until its standard input ends. */
+    static final class Idle {
+        private Idle() {}
+
+        public static void main(String[] arguments) {
+            IO.println("started");
+            IO.readln();
+        }
     }
 
     @Test
