@@ -25,8 +25,8 @@ public final class LinkConditions {
     private Duration fastest = MIN_LATENCY;
     private Duration slowest = MAX_LATENCY;
     private OptionalLong uplink = OptionalLong.empty();
-    private List<Set<VirtualNode>> islands = List.of();
-    private Set<VirtualNode> strangers = Set.of();
+    private List<Set<Endpoint>> islands = List.of();
+    private Set<Endpoint> strangers = Set.of();
     private Optional<Loss> loss = Optional.empty();
 
     LinkConditions(Random random) {
@@ -59,12 +59,12 @@ public final class LinkConditions {
     }
 
     /** Partitions each of these sets from all nodes outside it. */
-    void partition(List<Set<VirtualNode>> sets) {
-        islands = sets.stream().map(Set::copyOf).toList();
+    void partition(List<Set<? extends Endpoint>> sets) {
+        islands = sets.stream().map(Set::<Endpoint>copyOf).toList();
     }
 
     /** Blocks the links among these nodes; all other nodes still reach them. */
-    public void disconnectPairwise(Set<VirtualNode> nodes) {
+    public void disconnectPairwise(Set<? extends Endpoint> nodes) {
         strangers = Set.copyOf(nodes);
     }
 
@@ -77,8 +77,11 @@ public final class LinkConditions {
         loss = Optional.empty();
     }
 
-    boolean drops(VirtualNode from, VirtualNode to, Message message) {
-        return loss.isPresent() && loss.get().affects(from, to, message);
+    boolean drops(Endpoint from, Endpoint to, Message message) {
+        return loss.isPresent()
+                && from instanceof VirtualNode sender
+                && to instanceof VirtualNode receiver
+                && loss.get().affects(sender, receiver, message);
     }
 
     /** Whether all nodes reach each other with no loss and tolerable latency. */
@@ -89,7 +92,7 @@ public final class LinkConditions {
                 && slowest.compareTo(MAX_HEALTHY_LATENCY) <= 0;
     }
 
-    public boolean arePartitioned(VirtualNode one, VirtualNode other) {
+    public boolean arePartitioned(Endpoint one, Endpoint other) {
         boolean areStrangers = one != other && strangers.contains(one) && strangers.contains(other);
         return areStrangers
                 || islands.stream()

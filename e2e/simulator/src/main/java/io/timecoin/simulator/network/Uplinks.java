@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Uplinks {
     private final LinkConditions conditions;
     private final MessageCodec codec = new MessageCodec();
-    private final Map<VirtualNode, Instant> busyUntil = new HashMap<>();
+    private final Map<Endpoint, Instant> busyUntil = new HashMap<>();
 
     /** A broadcast is encoded once for all its receivers. */
     private Optional<Message> last = Optional.empty();
@@ -25,7 +25,7 @@ final class Uplinks {
     }
 
     /** Queues a message, and returns when its last byte leaves the node. */
-    Instant send(VirtualNode from, Message message, Instant now) {
+    Instant send(Endpoint from, Message message, Instant now) {
         if (conditions.uplink().isEmpty()) {
             return now;
         }

@@ -29,15 +29,15 @@ public final class VirtualLinks {
 
     /** One direction of a connection. */
     private static final class Link {
-        final VirtualNode here;
-        final VirtualNode there;
+        final Endpoint here;
+        final Endpoint there;
         final ConnectionId id;
         final ConnectionId other;
         final Deque<Runnable> underWay = new ArrayDeque<>();
         Instant lastArrival = Instant.MIN;
         int stalled;
 
-        Link(VirtualNode here, VirtualNode there, ConnectionId id, ConnectionId other) {
+        Link(Endpoint here, Endpoint there, ConnectionId id, ConnectionId other) {
             this.here = here;
             this.there = there;
             this.id = id;
@@ -58,12 +58,13 @@ public final class VirtualLinks {
         this.uplinks = new Uplinks(conditions);
     }
 
-    void dial(VirtualNode from, PeerAddress address, Optional<VirtualNode> to) {
+    void dial(Endpoint from, PeerAddress address, Optional<? extends Endpoint> to) {
         boolean separated = to.filter(node -> conditions.arePartitioned(from, node)).isPresent();
-        from.afterUnlessCrashed(
+        afterUnlessCrashed(
+                from,
                 separated ? DIAL_TIMEOUT : conditions.nextLatency(),
                 () -> {
-                    if (!separated && to.filter(VirtualNode::isUp).isPresent()) {
+                    if (!separated && to.filter(Endpoint::isUp).isPresent()) {
                         open(from, to.get(), address);
                     } else {
                         from.deliver(
@@ -73,7 +74,7 @@ public final class VirtualLinks {
                 });
     }
 
-    private void open(VirtualNode from, VirtualNode to, PeerAddress dialled) {
+    private void open(Endpoint from, Endpoint to, PeerAddress dialled) {
         ConnectionId outbound = new ConnectionId(connections++);
         ConnectionId inbound = new ConnectionId(connections++);
         links.put(outbound, new Link(from, to, outbound, inbound));
@@ -83,13 +84,13 @@ public final class VirtualLinks {
     }
 
     private static void opened(
-            VirtualNode node, ConnectionId id, Direction direction, PeerAddress remote) {
+            Endpoint node, ConnectionId id, Direction direction, PeerAddress remote) {
         Bytes nonce = Sha256.hash(Bytes.utf8("nonce " + id)).bytes();
         node.deliver(
                 new NodeEvent.Peers(new PeerEvent.ConnectionOpened(id, direction, remote, nonce)));
     }
 
-    public void send(VirtualNode from, ConnectionId connection, Message message) {
+    public void send(Endpoint from, ConnectionId connection, Message message) {
         Link link = links.get(connection);
         if (link != null && link.here == from && !conditions.drops(from, link.there, message)) {
             put(
@@ -106,15 +107,15 @@ public final class VirtualLinks {
     }
 
     /** Returns the first node's ID for its connection to the second. */
-    public Optional<ConnectionId> connection(VirtualNode here, VirtualNode there) {
+    public Optional<ConnectionId> connection(Endpoint here, Endpoint there) {
         return links.values().stream()
                 .filter(link -> link.here == here && link.there == there)
                 .map(link -> link.id)
                 .findFirst();
     }
 
-    /** Closes one end; messages that it has already sent still arrive. */
-    void close(ConnectionId connection, String reason) {
+    /** Closes one end at its request, which is not reported to it; messages that it has already sent still arrive. */
+    void close(ConnectionId connection) {
         Link link = links.remove(connection);
         if (link != null) {
             put(
@@ -122,21 +123,32 @@ public final class VirtualLinks {
                     time.now(),
                     () -> {
                         if (links.remove(link.other) != null) {
-                            closed(link.there, link.other, reason);
+                            closed(link.there, link.other, "closed by the peer");
                         }
                     });
-            link.here.afterUnlessCrashed(
-                    Duration.ZERO, () -> closed(link.here, connection, reason));
         }
     }
 
+    private void reset(Link link) {
+        close(link.id);
+        afterUnlessCrashed(
+                link.here, Duration.ZERO, () -> closed(link.here, link.id, "connection reset"));
+    }
+
+    private void afterUnlessCrashed(Endpoint host, Duration delay, Runnable action) {
+        int process = host.incarnation();
+        time.after(
+                delay,
+                () -> {
+                    if (host.incarnation() == process) {
+                        action.run();
+                    }
+                });
+    }
+
     /** Closes all connections of a crashed node. */
-    public void disconnect(VirtualNode node) {
-        links.values().stream()
-                .filter(link -> link.here == node)
-                .map(link -> link.id)
-                .toList()
-                .forEach(id -> close(id, "the process died"));
+    public void disconnect(Endpoint node) {
+        links.values().stream().filter(link -> link.here == node).toList().forEach(this::reset);
     }
 
     /** Breaks a random connection and drops its in-flight messages. */
@@ -149,7 +161,7 @@ public final class VirtualLinks {
         List<Runnable> lost = Collections.nCopies(broken.underWay.size(), () -> {});
         broken.underWay.clear();
         broken.underWay.addAll(lost);
-        close(broken.id, "connection reset");
+        reset(broken);
     }
 
     /** Delivers the messages that a partition held back. */
@@ -180,7 +192,7 @@ public final class VirtualLinks {
         }
     }
 
-    private static void closed(VirtualNode node, ConnectionId id, String reason) {
+    private static void closed(Endpoint node, ConnectionId id, String reason) {
         node.deliver(new NodeEvent.Peers(new PeerEvent.ConnectionClosed(id, reason)));
     }
 }

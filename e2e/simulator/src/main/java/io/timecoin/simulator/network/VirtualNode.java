@@ -32,7 +32,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Simulates a node: the real core while its process runs, a persistent disk, and any injected faults. */
-public final class VirtualNode {
+public final class VirtualNode implements Endpoint {
     private record PlannedCrash(long afterWrites, CrashPoint moment) {}
 
     private static final Duration STOP_GRACE = Duration.ofMinutes(10);
@@ -72,6 +72,7 @@ public final class VirtualNode {
         this.disk = new VirtualDisk(network.genesis());
     }
 
+    @Override
     public PeerAddress address() {
         return address;
     }
@@ -92,11 +93,13 @@ public final class VirtualNode {
         return disk.height();
     }
 
+    @Override
     public boolean isUp() {
         return core.isPresent();
     }
 
     /** Returns a counter of starts and crashes, which invalidates the actions of earlier processes. */
+    @Override
     public int incarnation() {
         return incarnation;
     }
@@ -253,6 +256,7 @@ public final class VirtualNode {
         return answer.orElseThrow();
     }
 
+    @Override
     public void deliver(NodeEvent event) {
         if (isUp()) {
             inbox.add(event, cpu.isLimited());
@@ -344,8 +348,7 @@ public final class VirtualNode {
             case NodeAction.Encrypt _ ->
                     throw new AssertionError("virtual links do not support encryption");
             case NodeAction.HandshakeDone _ -> {}
-            case NodeAction.Close(ConnectionId connection, var reason, String detail) ->
-                    network.links().close(connection, reason + ": " + detail);
+            case NodeAction.Close close -> network.links().close(close.connection());
             case NodeEffect.Arm(NodeTimer timer, Duration delay) -> arm(timer, delay);
             case NodeEffect.Stop(ShutdownReason reason) -> stop(reason);
         }
