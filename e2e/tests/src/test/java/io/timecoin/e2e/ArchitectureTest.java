@@ -5,12 +5,18 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.consensus.HeightConsensus;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.PeerEffect;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +167,31 @@ class ArchitectureTest {
                 .should()
                 .callMethod(Verified.class, "trusted", Object.class)
                 .check(CLASSES);
+    }
+
+    /** The transport does not report such a close, so the table would keep a connection that it did not close. */
+    @Test
+    void onlyThePeerTableClosesConnections() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("PeerEffectHandler")
+                .should()
+                .accessTargetWhere(isConstructorOf(NodeAction.Close.class))
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(PeerTable.class.getPackageName())
+                .should()
+                .accessTargetWhere(isConstructorOf(PeerEffect.Close.class))
+                .check(CLASSES);
+    }
+
+    private static DescribedPredicate<JavaAccess<?>> isConstructorOf(Class<?> type) {
+        return DescribedPredicate.describe(
+                "it constructs " + type.getName(),
+                access ->
+                        access.getTargetOwner().isEquivalentTo(type)
+                                && access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));
     }
 
     private boolean mayUse(JavaClass origin, JavaClass target) {

@@ -158,6 +158,7 @@ public final class NodeCore {
                         consensus,
                         conflicting,
                         activity,
+                        this::stepPeers,
                         step);
         voters = new VoterConnections(own, chain, peers, performer, sync, presence, activity);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
@@ -205,8 +206,7 @@ public final class NodeCore {
         chain.beginStep();
         switch (event) {
             case NodeEvent.Started() -> start();
-            case NodeEvent.Peers(PeerEvent peerEvent) ->
-                    performer.perform(peers.step(peerEvent, now));
+            case NodeEvent.Peers(PeerEvent peerEvent) -> stepPeers(peerEvent);
             case NodeEvent.Submitted(long ticket, Transaction transaction) ->
                     finality.submitted(ticket, transaction);
             case NodeEvent.RolloutKnown(boolean isFinal) -> rules.rolloutKnown(isFinal);
@@ -293,8 +293,7 @@ public final class NodeCore {
 
     private void timerFired(NodeTimer timer) {
         switch (timer) {
-            case NodeTimer.Peers(var peerTimer) ->
-                    performer.perform(peers.step(new PeerEvent.TimerFired(peerTimer), step.now()));
+            case NodeTimer.Peers(var peerTimer) -> stepPeers(new PeerEvent.TimerFired(peerTimer));
             case NodeTimer.Consensus(var timeout) -> {
                 chainMessages.resumeProposals();
                 driver.timedOut(timeout);
@@ -370,6 +369,10 @@ public final class NodeCore {
                 && !driver.isHalted()
                 && sync.conflict().isEmpty()
                 && !(sync.awaitsFirstAnswers() && peers.hasConfiguredPeers());
+    }
+
+    private void stepPeers(PeerEvent event) {
+        performer.perform(peers.step(event, step.now()));
     }
 
     private void peerReady(ConnectionId connection, PeerInfo peer) {

@@ -5,6 +5,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.LocalNode;
@@ -79,6 +80,10 @@ public final class PeerTable {
                     sessions.find(id).ifPresent(session -> onBadLine(session, fault, detail, now));
             case PeerEvent.ConnectionClosed(ConnectionId id, String reason) ->
                     sessions.find(id).ifPresent(session -> onClosed(session, reason, now));
+            case PeerEvent.CloseRequested(ConnectionId id, CloseReason reason, String detail) ->
+                    sessions.find(id)
+                            .filter(session -> session.phase == Session.Phase.READY)
+                            .ifPresent(session -> readyPeers.close(session, reason, detail, now));
             case PeerEvent.DialFailed(PeerAddress address, String reason) ->
                     context.dialer().onFailure(address, reason);
             case PeerEvent.TimerFired(PeerTimer timer) -> onTimer(timer, now);

@@ -56,7 +56,10 @@ public sealed interface NodeAction extends NodeEffect
     record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding)
             implements NetworkAction {}
 
-    /** Flushes the send queue, then closes the connection without a reset. */
+    /**
+     * Flushes the send queue, then closes the connection without a reset. No event reports it, so only the peer table
+     * may decide on it; others use {@code PeerEvent.CloseRequested}.
+     */
     record Close(ConnectionId connection, CloseReason reason, String detail)
             implements NetworkAction {}
 

@@ -23,6 +23,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.sync.Backfill;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Runs block sync: fetches missing blocks, verifies their certificates and commits them. */
 public final class SyncDriver {
@@ -51,12 +53,14 @@ public final class SyncDriver {
     private final ConsensusRouter consensus;
     private final ConflictingVoters conflicting;
     private final VoterActivity activity;
+    private final Consumer<PeerEvent> peerTable;
     private final Step<NodeEffect> step;
     private final PublicKey own;
     private final boolean mirror;
     private final BlockSync sync;
     private final SyncProgress progress = new SyncProgress();
 
+    /** Creates a driver; {@code peerTable} handles an event at once, and may call {@link #peerGone}. */
     public SyncDriver(
             NodeSettings settings,
             StoredChain found,
@@ -66,6 +70,7 @@ public final class SyncDriver {
             ConsensusRouter consensus,
             ConflictingVoters conflicting,
             VoterActivity activity,
+            Consumer<PeerEvent> peerTable,
             Step<NodeEffect> step) {
         this.chain = chain;
         this.finality = finality;
@@ -73,6 +78,7 @@ public final class SyncDriver {
         this.consensus = consensus;
         this.conflicting = conflicting;
         this.activity = activity;
+        this.peerTable = peerTable;
         this.step = step;
         own = settings.local().signer().publicKey();
         mirror = settings.sync().mirror();
@@ -342,7 +348,8 @@ public final class SyncDriver {
                     step.add(new NodeEffect.Arm(new NodeTimer.Sync(timer), delay));
             case SyncEffect.Disconnect(ConnectionId peer, String reason) -> {
                 if (!driver.isHalted()) {
-                    step.add(new NodeAction.Close(peer, CloseReason.BAD_BLOCKS, reason));
+                    peerTable.accept(
+                            new PeerEvent.CloseRequested(peer, CloseReason.BAD_BLOCKS, reason));
                 }
             }
         }

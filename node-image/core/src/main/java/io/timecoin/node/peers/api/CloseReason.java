@@ -32,7 +32,7 @@ public enum CloseReason {
     BANNED,
     /** No connection slot is free for this peer. */
     NO_SLOT,
-    /** The peer sent blocks that do not extend the chain, or none of the blocks it advertised. */
+    /** The peer sent blocks that do not extend the chain, or none of the blocks it advertised. After a rewind, honest nodes do. */
     BAD_BLOCKS,
     /** The peer or the network closed the connection. */
     CONNECTION_LOST;
@@ -62,12 +62,7 @@ public enum CloseReason {
     /** Whether this counts towards a ban: no honest node, however old or misconfigured, causes it. */
     public boolean isFault() {
         return switch (this) {
-            case MESSAGE_BEFORE_HANDSHAKE,
-                    GARBAGE,
-                    LINE_TOO_LONG,
-                    WRONG_MAGIC,
-                    BAD_SIGNATURE,
-                    BAD_BLOCKS ->
+            case MESSAGE_BEFORE_HANDSHAKE, GARBAGE, LINE_TOO_LONG, WRONG_MAGIC, BAD_SIGNATURE ->
                     true;
             case HANDSHAKE_TIMEOUT,
                     WRONG_VERSION,
@@ -81,6 +76,7 @@ public enum CloseReason {
                     PING_TIMEOUT,
                     BANNED,
                     NO_SLOT,
+                    BAD_BLOCKS,
                     CONNECTION_LOST ->
                     false;
         };

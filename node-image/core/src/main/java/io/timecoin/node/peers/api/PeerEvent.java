@@ -48,6 +48,15 @@ public sealed interface PeerEvent {
     record ConnectionClosed(ConnectionId connection, String reason) implements PeerEvent {}
 
     /**
+     * Another part of the node wants a peer's active connection closed. Only the table closes connections, because the
+     * transport does not report a close that the node asked for.
+     *
+     * @param detail human-readable explanation
+     */
+    record CloseRequested(ConnectionId connection, CloseReason reason, String detail)
+            implements PeerEvent {}
+
+    /**
      * A {@link PeerEffect.Dial} failed to connect.
      *
      * @param reason human-readable explanation
