@@ -2,6 +2,6 @@ apiVersion: v2
 name: time-operator
 description: Runs networks of TIME Coin masternodes
 type: application
-version: 1.2.0
-appVersion: 1.2.0
+version: 1.3.0
+appVersion: 1.3.0
 kubeVersion: ">=1.29.0-0"

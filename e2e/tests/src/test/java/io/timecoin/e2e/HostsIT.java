@@ -72,7 +72,7 @@ class HostsIT {
         long missed = owners.chain().missedSlots();
 
         for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
-            owners.upgrade("time-node:1.2." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+            owners.upgrade("time-node:1.3." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
 
             if (IS_IDLE) {
                 assertThat(owners.chain().missedSlots())
@@ -99,7 +99,7 @@ class HostsIT {
                 """,
                 packages.toString(),
                 "next.deb",
-                "1.2.1");
+                "1.3.1");
         return packages;
     }
 }

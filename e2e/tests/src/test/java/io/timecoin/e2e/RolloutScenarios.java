@@ -33,7 +33,7 @@ abstract class RolloutScenarios {
     @Test
     void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
         long before = nodes.getFirst().height();
-        Path upgraded = sameFileWithImageAndHold("time-node:1.2.1");
+        Path upgraded = sameFileWithImageAndHold("time-node:1.3.1");
 
         Load.during(
                 timenet.start(Load.arguments(20)),
@@ -45,15 +45,15 @@ abstract class RolloutScenarios {
                             .contains("RolloutPromoted", "RolloutComplete");
                 });
 
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.3.1"));
         TimeNetworkStatus after = status();
-        assertThat(after.version()).isEqualTo("1.2.1");
+        assertThat(after.version()).isEqualTo("1.3.1");
         assertThat(after.history().getFirst().waves()).isEqualTo(MASTERNODES);
         assertThat(nodes.getFirst().height()).isGreaterThan(before);
         assertOneHash();
 
         timenet.run("rollback").succeeded();
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.3.0"));
 
         assertJsonOpensTheNetwork();
         assertTheStatusOfAnIdleSupervisorIsCurrent();
@@ -91,14 +91,14 @@ abstract class RolloutScenarios {
     }
 
     private void startAnUpgradeAndKillTheSupervisor() {
-        RunningCommand upgrade = timenet.startProcess("upgrade", "--image", "time-node:1.2.1");
+        RunningCommand upgrade = timenet.startProcess("upgrade", "--image", "time-node:1.3.1");
         Eventually.await(
                 "a masternode with the new version",
-                () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));
+                () -> nodes.stream().anyMatch(node -> node.version().equals("1.3.1")));
         assertThat(upgrade.terminate().output())
                 .contains("it continues in the background", "timenet status --watch -n testnet");
         timenet.killSupervisor();
-        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
+        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.3.0"));
     }
 
     private TimeNetworkStatus status() {
@@ -108,7 +108,7 @@ abstract class RolloutScenarios {
     private Path sameFileWithImageAndHold(String image) throws IOException {
         String file =
                 Files.readString(timenet.testnet())
-                        .replace("time-node:1.2.0", image)
+                        .replace("time-node:1.3.0", image)
                         .replace(
                                 "  rollout:\n",
                                 "  rollout:\n    canary: 1\n    promotion: Manual\n");

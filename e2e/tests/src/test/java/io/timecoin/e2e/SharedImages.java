@@ -37,14 +37,14 @@ public final class SharedImages {
         private static Path build() {
             CliContext context = machine();
             ImageSource source = new ImageSource(context);
-            for (String version : List.of("1.2.0", "1.2.1")) {
+            for (String version : List.of("1.3.0", "1.3.1")) {
                 source.build(new ImageReference("time-node", version), Map.of());
             }
             return context.directories().images();
         }
     }
 
-    /** The directory with the local images {@code time-node:1.2.0} and {@code 1.2.1}. */
+    /** The directory with the local images {@code time-node:1.3.0} and {@code 1.3.1}. */
     static Path ofNodes() {
         return OfNodes.FOLDER;
     }
@@ -52,11 +52,11 @@ public final class SharedImages {
     private static final class OfProduct {
         private static final List<Path> ARCHIVES =
                 List.of(
-                        archive("time-node:1.2.0", Map.of()),
-                        archive("time-operator:1.2.0", Map.of()));
+                        archive("time-node:1.3.0", Map.of()),
+                        archive("time-operator:1.3.0", Map.of()));
     }
 
-    /** The archives of {@code time-node:1.2.0} and {@code time-operator:1.2.0}. */
+    /** The archives of {@code time-node:1.3.0} and {@code time-operator:1.3.0}. */
     public static List<Path> productArchives() {
         return OfProduct.ARCHIVES;
     }

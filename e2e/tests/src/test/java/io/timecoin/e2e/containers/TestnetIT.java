@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
 @Order(9)
 class TestnetIT {
-    private static final String IMAGE = "time-testnet:1.2.0-containers";
+    private static final String IMAGE = "time-testnet:1.3.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");
 
     /** Without AOT caches the start takes about 30 CPU seconds, and beside kind's nodes a container can get as little as a seventh of a core. */
@@ -73,7 +73,7 @@ class TestnetIT {
                         .test(
                                 java17.get(),
                                 example("xml"),
-                                example("java").replace("time-testnet:1.2.0", IMAGE));
+                                example("java").replace("time-testnet:1.3.0", IMAGE));
 
         assertThat(output)
                 .contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
@@ -89,7 +89,7 @@ class TestnetIT {
                         kind: TimeNetwork
                         metadata: {name: own}
                         spec:
-                          image: time-node:1.2.0
+                          image: time-node:1.3.0
                           chain: {network: Mainnet}
                           masternodes: [{name: own, tier: Gold, replicas: 3}]
                         """);
