@@ -18,11 +18,11 @@ import java.util.List;
  * user's cache directory.
  */
 public record PreviousRelease(Path folder) {
-    public static final String VERSION = "1.1.0";
+    public static final String VERSION = "1.2.0";
     public static final String NODE_IMAGE = "time-node:" + VERSION;
 
     /** The commit as the release's programs report it. */
-    public static final String COMMIT = "0f7cba31";
+    public static final String COMMIT = "cc40e74d";
 
     /** The files of its checkout that its archive ships, besides Java and native libraries. */
     static final List<String> PRODUCT =
@@ -30,8 +30,10 @@ public record PreviousRelease(Path folder) {
                     "timenet",
                     "time-cli",
                     "time-node",
-                    "cli/target/lib",
-                    "tools/target/time-tools.jar",
+                    "operator/timenet/target/lib",
+                    "node-image/time-cli/target/lib",
+                    "e2e/bench/target/time-bench.jar",
+                    "e2e/simulator/target/time-simulator.jar",
                     "node-image/node/target/time-node.jar",
                     "node-image/node/target/jvm.options",
                     "node-image/node/target/lib",
@@ -87,24 +89,13 @@ public record PreviousRelease(Path folder) {
         return new RunningCommand(git).finish();
     }
 
-    private void build() throws IOException {
+    private void build() {
         StateFiles.deleteTree(folder);
         git("clone", "--quiet", "--no-checkout", ".", checkout().toString()).succeeded();
         git("-C", checkout().toString(), "checkout", "--quiet", "--detach", COMMIT).succeeded();
-        Path pom = checkout().resolve("pom.xml");
-        Files.writeString(pom, withoutLinter(Files.readString(pom)));
         ProcessBuilder build = timenet("image", "build");
         build.environment().putAll(directories().asEnvironment());
         Command.run(build);
-    }
-
-    /**
-     * The linter is most of the build's time, and changes no class file. It must not be downloaded either: this run's own Maven fetches
-     * it at the same time, and two Mavens that write one file of the local repository fail.
-     */
-    private static String withoutLinter(String pom) {
-        return pom.replaceFirst("<arg>-Xplugin:ErrorProne.*", "")
-                .replaceFirst("(?s)<annotationProcessorPaths>.*?</annotationProcessorPaths>", "");
     }
 
     /** A command line for the release's own {@code ./timenet}. */

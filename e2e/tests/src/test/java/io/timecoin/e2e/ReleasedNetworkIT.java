@@ -63,6 +63,14 @@ class ReleasedNetworkIT {
                         41,
                         "0191649078d8db30817fb3954d76d859fa83169cd51d12a5b1b85a29d676da4c",
                         "487.4875",
+                        1),
+                new Stored(
+                        "cc40e74d",
+                        "1.2.0",
+                        5,
+                        318,
+                        "0fd2c82d45c09217cfad174d8771b76c22e59699868ef94f4edde94dc0d09f3e",
+                        "487.4875",
                         1));
     }
 

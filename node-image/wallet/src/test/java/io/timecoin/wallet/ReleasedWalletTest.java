@@ -30,13 +30,6 @@ class ReleasedWalletTest {
 
     static Stream<Release> releases() {
         String shop = "TIME0ELGdjRAqMkEeTQPoiMAhe1d2kn9AbjZrA";
-        List<Recipient> paid =
-                List.of(
-                        new Recipient(
-                                Address.parse("TIME0sT2dGUBEDs4KUUwNGjsQYrKx4Uxvzb3f"),
-                                1_250_000_000));
-        Hash txid =
-                Hash.fromHex("cd9d107b9cb2493b944db1d47e5e34028b82f8d7a92d2afc3d93980551603635");
         return Stream.of(
                 new Release(
                         "wallet",
@@ -55,11 +48,28 @@ class ReleasedWalletTest {
                         List.of("TIME0qVSd9jBRm6NmBb5YcoMzQrFLkh3Tt9To"),
                         AddressBook.EMPTY,
                         List.of(
-                                new Order(
-                                        Optional.of("order-1"),
-                                        paid,
-                                        false,
-                                        List.of(new Order.Part(txid, paid, 1_250_000))))));
+                                order(
+                                        "cd9d107b9cb2493b944db1d47e5e34028b82f8d7a92d2afc3d93980551603635"))),
+                new Release(
+                        "wallet-cc40e74d",
+                        List.of("TIME05zLKTQ7gFAZYrCjS7YB3nAR1BajUwTpFL"),
+                        AddressBook.EMPTY,
+                        List.of(
+                                order(
+                                        "866f0f791eb5f645067fb7747f38133797fed00870c37a61ee05f4c60cd1cd1a"))));
+    }
+
+    private static Order order(String txid) {
+        List<Recipient> paid =
+                List.of(
+                        new Recipient(
+                                Address.parse("TIME0sT2dGUBEDs4KUUwNGjsQYrKx4Uxvzb3f"),
+                                1_250_000_000));
+        return new Order(
+                Optional.of("order-1"),
+                paid,
+                false,
+                List.of(new Order.Part(Hash.fromHex(txid), paid, 1_250_000)));
     }
 
     @ParameterizedTest

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,17 +31,35 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedNetworkTest {
     /**
      * @param place the directory in which the network originally ran
+     * @param snapshot the name of its snapshot file
      */
-    record Release(String commit, String place, int masternodes, long height, String hash) {}
+    record Release(
+            String commit,
+            String place,
+            String snapshot,
+            int masternodes,
+            long height,
+            String hash) {}
 
     /** Rule set 3 and store 2, after two seatings and a departure, with an archive. */
     private static final Release SEATED =
             new Release(
                     "0f7cba31",
                     "/fixture",
+                    "outputs.snapshot",
                     5,
                     41,
                     "0191649078d8db30817fb3954d76d859fa83169cd51d12a5b1b85a29d676da4c");
+
+    /** One masternode was seated later. The archive has {@code latest}, and block hashes in its backup. */
+    private static final Release WITH_LATEST =
+            new Release(
+                    "cc40e74d",
+                    "/fixture",
+                    "snapshot",
+                    5,
+                    318,
+                    "0fd2c82d45c09217cfad174d8771b76c22e59699868ef94f4edde94dc0d09f3e");
 
     private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-01T00:00:00Z");
 
@@ -51,16 +68,23 @@ class ReleasedNetworkTest {
                 new Release(
                         "a6201c6",
                         "/tmp/fixture",
+                        "outputs.snapshot",
                         4,
                         40,
                         "b0e114bd63f6b33a60b951765a09249bafaedb5d17fe3b762fd924941b71dedc"),
                 new Release(
                         "7bb9fdc5",
                         "/fixture",
+                        "outputs.snapshot",
                         5,
                         130,
                         "ecd9604e54b74ec5a4893cbd6d4472240adcd32adb673e81915f8d5fb06be70f"),
-                SEATED);
+                SEATED,
+                WITH_LATEST);
+    }
+
+    static Stream<Release> releasesWithArchive() {
+        return Stream.of(SEATED, WITH_LATEST);
     }
 
     @TempDir private Path folder;
@@ -107,7 +131,7 @@ class ReleasedNetworkTest {
             }
         }
         command(nodes.get(0), "restore", "backup");
-        command(nodes.get(1), "snapshot", "import", "outputs.snapshot");
+        command(nodes.get(1), "snapshot", "import", release.snapshot());
 
         for (TestNode node : nodes) {
             node.start();
@@ -124,7 +148,7 @@ class ReleasedNetworkTest {
     void storesABackupAndASnapshotMigrateWithEveryAnswer(Release release) throws Exception {
         unpack(release);
         command(nodes.get(0), "restore", "backup");
-        command(nodes.get(1), "snapshot", "import", "outputs.snapshot");
+        command(nodes.get(1), "snapshot", "import", release.snapshot());
 
         for (TestNode node : nodes) {
             NodeSetup setup = node.setup(Map.of());
@@ -140,9 +164,10 @@ class ReleasedNetworkTest {
         }
     }
 
-    @Test
-    void anArchiveRestoresANodeWithItsSeatsAndIsContinued() throws Exception {
-        unpack(SEATED);
+    @ParameterizedTest
+    @MethodSource("releasesWithArchive")
+    void anArchiveRestoresANodeWithItsSeatsAndIsContinued(Release release) throws Exception {
+        unpack(release);
         TestNode restored = nodes.getFirst();
         command(restored, "restore", "archive");
 
@@ -150,7 +175,7 @@ class ReleasedNetworkTest {
             node.start();
         }
         TestNode.connect(nodes);
-        restored.awaitHeight(SEATED.height() + 1);
+        restored.awaitHeight(release.height() + 1);
 
         NodeStatus status = StatusCodec.parse(restored.status().toString());
         assertThat(status.rules().inForce()).isGreaterThanOrEqualTo(3);
@@ -166,7 +191,7 @@ class ReleasedNetworkTest {
                                 Map.of(),
                                 Map.of(),
                                 archive.resolve("mirror")));
-        assertThat(mirror.catchUp(Duration.ofSeconds(90))).isGreaterThanOrEqualTo(SEATED.height());
+        assertThat(mirror.catchUp(Duration.ofSeconds(90))).isGreaterThanOrEqualTo(release.height());
         Path earlier = Archive.findBackup(archive, mirror.setup().genesis().hash());
         Path added =
                 new Archive(archive)
