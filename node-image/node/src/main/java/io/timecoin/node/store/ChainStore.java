@@ -9,6 +9,7 @@ import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -113,9 +114,37 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return new ChainStore(directory, database, StorageFormats.KNOWN, () -> {});
     }
 
-    /** Loads the state from which the node resumes. */
+    /** Returns the head, the masternodes and the consensus record, as far as they are stored. */
     public StoredState load() {
         return new StoredState(head(), membership(), consensusRecord());
+    }
+
+    /** Returns what the core starts from, after writing the genesis block if the store is new. */
+    public StoredChain resume(Genesis genesis) {
+        return new StoredChain(
+                head().orElseGet(() -> writeGenesis(genesis)),
+                membership().orElseGet(() -> Membership.genesis(genesis.memberSet())),
+                consensusRecord(),
+                lowest(),
+                rebuiltFor(),
+                missedSlots(),
+                absences(),
+                this,
+                ledger,
+                ledger,
+                ledger.recovery());
+    }
+
+    private ChainState writeGenesis(Genesis genesis) {
+        ChainState state = ChainState.genesis(genesis);
+        write(
+                List.of(
+                        new Write.Commit(
+                                CertifiedBlock.genesis(genesis),
+                                state,
+                                genesis.changes(),
+                                Optional.empty())));
+        return state;
     }
 
     /** Writes the batch atomically and syncs it to disk before returning. */

@@ -8,17 +8,14 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.core.NodeCore;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeTimer;
-import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.log.NodeLog;
-import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.metrics.NodeMetrics;
 import io.timecoin.node.metrics.ProcessMetrics;
 import io.timecoin.node.metrics.RuntimeMetrics;
@@ -40,7 +37,6 @@ import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housekeeping;
-import io.timecoin.node.store.StoredState;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.Capability;
@@ -102,7 +98,7 @@ public final class Node implements AutoCloseable {
         ChainStore store = ChainStore.open(config.dataDir(), setup.identity());
         open.onClose(store::close);
         config.trusted().ifPresent(store::requireCheckpoint);
-        StoredChain chain = storedChain(setup, store);
+        StoredChain chain = store.resume(setup.genesis());
 
         Housekeeping housekeeping = Housekeeping.start(store, config.keepBlocks());
         open.onClose(housekeeping::close);
@@ -262,38 +258,6 @@ public final class Node implements AutoCloseable {
                             + " to another.",
                     e);
         }
-    }
-
-    /** Loads the chain state, writing the genesis block first if the store is new. */
-    private static StoredChain storedChain(NodeSetup setup, ChainStore store) {
-        StoredState found = store.load();
-        ChainState head = found.head().orElseGet(() -> writeGenesis(setup, store));
-        Membership membership =
-                found.membership().orElseGet(() -> Membership.genesis(setup.genesis().memberSet()));
-        return new StoredChain(
-                head,
-                membership,
-                found.consensusRecord(),
-                store.lowest(),
-                store.rebuiltFor(),
-                store.missedSlots(),
-                store.absences(),
-                store,
-                store.ledger(),
-                store.ledger(),
-                store.ledger().recovery());
-    }
-
-    private static ChainState writeGenesis(NodeSetup setup, ChainStore store) {
-        ChainState state = ChainState.genesis(setup.genesis());
-        store.write(
-                List.of(
-                        new Write.Commit(
-                                CertifiedBlock.genesis(setup.genesis()),
-                                state,
-                                setup.genesis().changes(),
-                                Optional.empty())));
-        return state;
     }
 
     private static NodeSettings settings(
