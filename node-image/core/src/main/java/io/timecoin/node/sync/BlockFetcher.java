@@ -42,8 +42,9 @@ final class BlockFetcher {
         BlockRange range = peers.requestOf(peer).orElseThrow();
         List<CertifiedBlock> wanted =
                 blocks.stream().filter(block -> range.contains(block.height())).toList();
-        // A peer that has timed out may still answer that request.
-        if (wanted.isEmpty() && !blocks.isEmpty() && peers.faultsOf(peer) > 0) {
+        // It may answer a request that timed out, or one on a duplicate connection that was
+        // retired.
+        if (wanted.isEmpty() && !blocks.isEmpty() && peers.mayAnswerLate(peer)) {
             return false;
         }
         // Blocks above a gap are buffered unverified, so an unproven peer must not create a gap.

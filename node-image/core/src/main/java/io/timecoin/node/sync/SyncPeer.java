@@ -7,10 +7,16 @@ import java.util.Optional;
  * The sync state of one peer that serves blocks.
  *
  * @param faults number of unanswered, invalid or slow responses; peers with fewer are preferred
+ * @param mayAnswerLate whether this node has given up a request to it, on this connection or an earlier one
  * @param request the request in flight, if any
  */
 record SyncPeer(
-        NodeId node, boolean member, PeerChain chain, int faults, Optional<Request> request) {
+        NodeId node,
+        boolean member,
+        PeerChain chain,
+        int faults,
+        boolean mayAnswerLate,
+        Optional<Request> request) {
     /**
      * A request for blocks.
      *
@@ -19,39 +25,55 @@ record SyncPeer(
      */
     record Request(BlockRange range, boolean proven, long askedAfter) {}
 
-    static SyncPeer connected(NodeId node, boolean member, int faults) {
-        return new SyncPeer(node, member, PeerChain.UNKNOWN, faults, Optional.empty());
+    static SyncPeer connected(NodeId node, boolean member) {
+        return new SyncPeer(node, member, PeerChain.UNKNOWN, 0, false, Optional.empty());
+    }
+
+    SyncPeer reconnected(boolean isMember) {
+        return new SyncPeer(
+                node, isMember, PeerChain.UNKNOWN, faults, mayAnswerLate, Optional.empty());
     }
 
     SyncPeer with(PeerChain next) {
-        return new SyncPeer(node, member, next, faults, request);
+        return new SyncPeer(node, member, next, faults, mayAnswerLate, request);
     }
 
     SyncPeer inNextSet(boolean isMember) {
-        return new SyncPeer(node, isMember, chain.inNextSet(), faults, request);
+        return new SyncPeer(node, isMember, chain.inNextSet(), faults, mayAnswerLate, request);
     }
 
     SyncPeer withRequest(BlockRange range, long answersBefore) {
         Request sent = new Request(range, chain.has(range.start()), answersBefore);
-        return new SyncPeer(node, member, chain, faults, Optional.of(sent));
+        return new SyncPeer(node, member, chain, faults, mayAnswerLate, Optional.of(sent));
     }
 
     SyncPeer idle() {
-        return new SyncPeer(node, member, chain, faults, Optional.empty());
+        return new SyncPeer(node, member, chain, faults, mayAnswerLate, Optional.empty());
+    }
+
+    /** Gives up the request in flight, if any. */
+    SyncPeer abandoned() {
+        return new SyncPeer(
+                node,
+                member,
+                chain,
+                faults,
+                mayAnswerLate || request.isPresent(),
+                Optional.empty());
     }
 
     /** Lowers the peer's priority but keeps its request, which a slow peer may still answer. */
     SyncPeer demoted() {
-        return new SyncPeer(node, member, chain, faults + 1, request);
+        return new SyncPeer(node, member, chain, faults + 1, mayAnswerLate, request);
     }
 
     SyncPeer timedOut() {
-        return idle().demoted().with(chain.afterTimeout());
+        return abandoned().demoted().with(chain.afterTimeout());
     }
 
     /** Discards everything that the peer has reported, because it sent invalid data. */
     SyncPeer atFault() {
-        return idle().demoted().with(PeerChain.UNKNOWN);
+        return abandoned().demoted().with(PeerChain.UNKNOWN);
     }
 
     boolean isInFlight(long height) {

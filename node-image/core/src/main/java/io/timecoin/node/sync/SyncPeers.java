@@ -20,10 +20,12 @@ final class SyncPeers {
     private static final int MAX_DISCONNECTED_PEERS = 256;
 
     private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
-    private final Map<NodeId, Integer> faults = new BoundedMap<>(MAX_DISCONNECTED_PEERS);
+    private final Map<NodeId, SyncPeer> disconnected = new BoundedMap<>(MAX_DISCONNECTED_PEERS);
 
     void add(ConnectionId id, NodeId node, boolean member) {
-        peers.put(id, SyncPeer.connected(node, member, faults.getOrDefault(node, 0)));
+        SyncPeer before = disconnected.get(node);
+        peers.put(
+                id, before == null ? SyncPeer.connected(node, member) : before.reconnected(member));
     }
 
     /** Removes the peer and returns whether it was known. */
@@ -32,9 +34,10 @@ final class SyncPeers {
         if (gone == null) {
             return false;
         }
-        faults.remove(gone.node());
-        if (gone.faults() > 0) {
-            faults.put(gone.node(), gone.faults());
+        SyncPeer kept = gone.abandoned();
+        disconnected.remove(kept.node());
+        if (kept.faults() > 0 || kept.mayAnswerLate()) {
+            disconnected.put(kept.node(), kept);
         }
         return true;
     }
@@ -103,6 +106,10 @@ final class SyncPeers {
 
     int faultsOf(ConnectionId id) {
         return find(id).map(SyncPeer::faults).orElse(0);
+    }
+
+    boolean mayAnswerLate(ConnectionId id) {
+        return find(id).filter(SyncPeer::mayAnswerLate).isPresent();
     }
 
     long provenHeight(ConnectionId id) {

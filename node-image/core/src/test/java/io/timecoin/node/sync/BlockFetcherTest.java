@@ -297,4 +297,39 @@ class BlockFetcherTest extends SyncFixture {
                 .filteredOn(RequestBlocks.class::isInstance)
                 .containsExactly(new RequestBlocks(FIRST, 104, 105));
     }
+
+    @Test
+    void anAnswerToARequestOnAReplacedConnectionIsNotHeldAgainstThePeer() {
+        ConnectionId kept = new ConnectionId(3);
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.proved(FIRST, 150);
+        sync.peerGone(FIRST);
+        sync.peerReady(kept, NODE_ONE, true);
+        sync.proved(kept, 150);
+
+        // Both requests for these blocks are answered, and both answers count as the kept
+        // connection's.
+        assertThat(receive(kept, blocks(1, 101)))
+                .contains(
+                        new Arm(
+                                new RequestExpired(kept, 102),
+                                SyncSettings.DEFAULT.requestTimeout()));
+        assertThat(receive(kept, blocks(1, 101))).isEmpty();
+
+        receive(kept, blocks(102, 150));
+        assertThat(appended).hasSize(150);
+    }
+
+    @Test
+    void aPeerThatLeftNoRequestUnansweredIsBlamedForOtherBlocksAfterItReconnects() {
+        ConnectionId again = new ConnectionId(3);
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.proved(FIRST, 5);
+        receive(FIRST, blocks(1, 5));
+        sync.peerGone(FIRST);
+        sync.peerReady(again, NODE_ONE, true);
+        sync.proved(again, 10);
+
+        assertThat(receive(again, blocks(1, 5))).hasAtLeastOneElementOfType(Disconnect.class);
+    }
 }
