@@ -10,6 +10,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.sync.BlockSource;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.BlockMessage.BlockHashResponse;
@@ -176,21 +177,27 @@ final class QueryResponder {
      * Reference nodes).
      */
     private List<CertifiedBlock> range(long start, long end, boolean shortLines) {
-        List<CertifiedBlock> found = new ArrayList<>();
         if (start < 0 || start > chain.height()) {
-            return found;
+            return List.of();
         }
         long last = Math.min(start + SyncSettings.BLOCKS_PER_REQUEST - 1, chain.height());
         if (end >= 0) {
             last = Math.min(last, end);
         }
+        return asManyAsFit(chain::block, start, last, shortLines);
+    }
+
+    /** In a large voter set, certificates are larger than their blocks. Peers with short lines never get them. */
+    static List<CertifiedBlock> asManyAsFit(
+            BlockSource blocks, long start, long last, boolean shortLines) {
+        List<CertifiedBlock> found = new ArrayList<>();
         long room = shortLines ? SHORT_ANSWER_BYTES : ANSWER_BYTES;
         for (long height = start; height <= last; height++) {
-            Optional<CertifiedBlock> block = chain.block(height);
+            Optional<CertifiedBlock> block = blocks.block(height);
             if (block.isEmpty()) {
                 break;
             }
-            room -= Bincode.encode(block.get().block()).length();
+            room -= shortLines ? Bincode.size(block.get().block()) : block.get().size();
             boolean alone = found.isEmpty() && !shortLines;
             if (room < 0 && !alone) {
                 break;

@@ -1,9 +1,6 @@
 package io.timecoin.node.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.peers.api.ConnectionId;
 import java.util.List;
 import java.util.NavigableMap;
@@ -25,7 +22,7 @@ final class BlockBuffer {
     void add(ConnectionId from, List<CertifiedBlock> answer) {
         lastAnswerBytes = 0;
         for (CertifiedBlock block : answer) {
-            Fetched fetched = new Fetched(block, from, bytes(block));
+            Fetched fetched = new Fetched(block, from, block.size());
             lastAnswerBytes += fetched.bytes();
             if (blocks.putIfAbsent(block.height(), fetched) == null) {
                 bytes += fetched.bytes();
@@ -62,11 +59,5 @@ final class BlockBuffer {
     void clear() {
         blocks.clear();
         bytes = 0;
-    }
-
-    private static long bytes(CertifiedBlock certified) {
-        long signatures = certified.certificate().signatures().size();
-        return certified.block().transactions().stream().mapToLong(Bincode::size).sum()
-                + signatures * (PublicKey.LENGTH + Signature.LENGTH);
     }
 }

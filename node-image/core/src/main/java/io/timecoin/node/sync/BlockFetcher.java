@@ -19,6 +19,9 @@ import java.util.function.LongSupplier;
  * <p>Blocks are requested in ranges, from several peers in parallel with one request each. A peer that times out or
  * sends an invalid block loses its proven height, and its range is reassigned. An invalid block is certainly the peer's
  * fault, so the peer is also disconnected. Slow or faulty peers get the lowest priority, even after they reconnect.
+ *
+ * <p>An answer must begin with the first block of its range and have no gap, as that of a pruned peer does too. It may
+ * end early, but the peer then loses its turn, or it could hold up the download with one block per timeout.
  */
 final class BlockFetcher {
     private final SyncSettings settings;
@@ -42,19 +45,17 @@ final class BlockFetcher {
         BlockRange range = peers.requestOf(peer).orElseThrow();
         List<CertifiedBlock> wanted =
                 blocks.stream().filter(block -> range.contains(block.height())).toList();
-        // It may answer a request that timed out, or one on a duplicate connection that was
-        // retired.
-        if (wanted.isEmpty() && !blocks.isEmpty() && peers.mayAnswerLate(peer)) {
+        if (!range.beginsWith(wanted)) {
+            // It may be answering a request that timed out, or one on a retired duplicate
+            // connection.
+            // The request stays open, so a faulty peer gains no more than by silence.
+            if (blocks.isEmpty() || !peers.mayAnswerLate(peer)) {
+                disconnect(peer, faultOfAnswer(range, wanted), effects);
+            }
             return false;
         }
-        // Blocks above a gap are buffered unverified, so an unproven peer must not create a gap.
-        boolean isUnproven = range.start() > peers.provenHeight(peer);
-        if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.start())) {
-            disconnect(
-                    peer,
-                    "sent none of the blocks " + range.start() + " to " + range.end(),
-                    effects);
-            return false;
+        if (wanted.getLast().height() < range.end()) {
+            peers.moveToBack(peer);
         }
         answers++;
         peers.update(peer, SyncPeer::idle);
@@ -64,6 +65,14 @@ final class BlockFetcher {
                         ? Math.min(SyncSettings.BLOCKS_PER_REQUEST, 2 * blocksPerAnswer)
                         : Math.max(1, Math.min(blocksPerAnswer - 1, wanted.size()));
         return true;
+    }
+
+    private static String faultOfAnswer(BlockRange range, List<CertifiedBlock> wanted) {
+        return "%s of the blocks %d to %d"
+                .formatted(
+                        wanted.isEmpty() ? "sent none" : "skipped some",
+                        range.start(),
+                        range.end());
     }
 
     void expired(RequestExpired timer, List<SyncEffect> effects) {

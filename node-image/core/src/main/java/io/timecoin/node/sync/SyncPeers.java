@@ -4,12 +4,12 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.BoundedMap;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -19,7 +19,9 @@ final class SyncPeers {
     /** Maximum number of disconnected peers whose faults are remembered: more than a node has connections. */
     private static final int MAX_DISCONNECTED_PEERS = 256;
 
-    private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
+    /** In the order of their turns. */
+    private final SequencedMap<ConnectionId, SyncPeer> peers = new LinkedHashMap<>();
+
     private final Map<NodeId, SyncPeer> disconnected = new BoundedMap<>(MAX_DISCONNECTED_PEERS);
 
     void add(ConnectionId id, NodeId node, boolean member) {
@@ -45,6 +47,11 @@ final class SyncPeers {
     /** Updates the peer and returns whether it is known. */
     boolean update(ConnectionId id, UnaryOperator<SyncPeer> change) {
         return peers.computeIfPresent(id, (_, known) -> change.apply(known)) != null;
+    }
+
+    /** Lets all other peers with as few faults have their turn first. */
+    void moveToBack(ConnectionId id) {
+        find(id).ifPresent(peer -> peers.putLast(id, peer));
     }
 
     void membersChanged(Set<NodeId> members) {
@@ -75,7 +82,7 @@ final class SyncPeers {
         return 2 * chains().filter(PeerChain::answered).count() > peers.size();
     }
 
-    /** Returns the matching idle peer with the fewest faults. */
+    /** Returns the matching idle peer with the fewest faults, and among equals the one whose turn it is. */
     Optional<ConnectionId> idle(Predicate<SyncPeer> fits) {
         return peers.entrySet().stream()
                 .filter(entry -> entry.getValue().request().isEmpty())
@@ -110,9 +117,5 @@ final class SyncPeers {
 
     boolean mayAnswerLate(ConnectionId id) {
         return find(id).filter(SyncPeer::mayAnswerLate).isPresent();
-    }
-
-    long provenHeight(ConnectionId id) {
-        return find(id).map(known -> known.chain().proven()).orElse(0L);
     }
 }

@@ -126,11 +126,11 @@ class BackfillTest {
 
         answer(sync, 199, 208);
         assertThat(kept()).isEmpty();
-        assertThat(effects).contains(new RequestBlocks(FIRST, 290, 299));
-        answer(sync, 290, 299);
+        assertThat(effects).contains(new RequestBlocks(SECOND, 290, 299));
+        receive(sync, SECOND, blocks(290, 299));
 
         assertThat(kept()).hasSize(10);
-        assertThat(effects).as("and for more again").contains(new RequestBlocks(FIRST, 270, 289));
+        assertThat(effects).as("and for more again").contains(new RequestBlocks(SECOND, 270, 289));
     }
 
     @Test
@@ -141,7 +141,10 @@ class BackfillTest {
                 new CertifiedBlock(
                         new Block(header, List.of(), List.of()), chain.get(299).certificate());
 
-        receive(sync, FIRST, List.of(other));
+        List<CertifiedBlock> answer = new ArrayList<>(blocks(199, 298));
+        answer.add(other);
+
+        receive(sync, FIRST, answer);
 
         assertThat(kept()).isEmpty();
         assertThat(effects)

@@ -2,6 +2,9 @@ package io.timecoin.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.MasternodeReward;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.sync.SyncEffect.Arm;
@@ -12,6 +15,7 @@ import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -282,7 +286,7 @@ class BlockFetcherTest extends SyncFixture {
 
         assertThat(receive(FIRST, List.of(fullBlock(1))))
                 .filteredOn(RequestBlocks.class::isInstance)
-                .containsExactly(new RequestBlocks(FIRST, 2, 101));
+                .containsExactly(new RequestBlocks(SECOND, 2, 101));
     }
 
     @Test
@@ -331,5 +335,79 @@ class BlockFetcherTest extends SyncFixture {
         sync.proved(again, 10);
 
         assertThat(receive(again, blocks(1, 5))).hasAtLeastOneElementOfType(Disconnect.class);
+    }
+
+    @Test
+    void aProvenPeerThatSkipsTheStartOfItsRangeLosesItToAnother() {
+        connectBothAt(100);
+
+        assertThat(receive(FIRST, blocks(100, 100)))
+                .hasAtLeastOneElementOfType(Disconnect.class)
+                .filteredOn(RequestBlocks.class::isInstance)
+                .containsExactly(new RequestBlocks(SECOND, 1, 100));
+    }
+
+    @Test
+    void anAnswerWithAGapIsNotUsed() {
+        connectBothAt(100);
+
+        assertThat(receive(FIRST, List.of(block(1, 0), block(100, 0))))
+                .hasAtLeastOneElementOfType(Disconnect.class)
+                .contains(new RequestBlocks(SECOND, 1, 100));
+    }
+
+    @Test
+    void aPeerThatMayAnswerLateGainsNoTimeByAnswersThatSkipBlocks() {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.proved(FIRST, 100);
+        sync.peerGone(FIRST);
+        connectBothAt(100);
+
+        assertThat(receive(FIRST, blocks(100, 100))).isEmpty();
+
+        assertThat(sync.timerFired(new RequestExpired(FIRST, 1)))
+                .contains(new RequestBlocks(SECOND, 1, 100));
+    }
+
+    @Test
+    void aPeerThatAnswersOneBlockAtATimeLosesItsTurn() {
+        connectBothAt(100);
+
+        assertThat(receive(FIRST, blocks(1, 1)))
+                .doesNotHaveAnyElementsOfTypes(Disconnect.class)
+                .filteredOn(RequestBlocks.class::isInstance)
+                .containsExactly(new RequestBlocks(SECOND, 2, 100));
+    }
+
+    @Test
+    void aPrunedPeerServesTheBlocksThatItHas() {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.peerReady(SECOND, NODE_TWO, true);
+        sync.prunedBelow(FIRST, 50);
+        assertThat(sync.proved(FIRST, 100)).isEmpty();
+        sync.proved(SECOND, 60);
+
+        assertThat(receive(SECOND, blocks(1, 60))).contains(new RequestBlocks(FIRST, 61, 100));
+        assertThat(receive(FIRST, blocks(61, 100))).doesNotHaveAnyElementsOfTypes(Disconnect.class);
+        assertThat(appended).hasSize(100);
+    }
+
+    @Test
+    void rewardsCountTowardsTheByteBudget() {
+        connectBothAt(110);
+        List<MasternodeReward> rewards =
+                Collections.nCopies(10_000, new MasternodeReward("x".repeat(84), 0));
+        receive(
+                SECOND,
+                blocks(102, 110).stream()
+                        .map(empty ->
+                                new CertifiedBlock(
+                                        new Block(empty.block().header(), List.of(), rewards),
+                                        empty.certificate()))
+                        .toList());
+
+        receive(FIRST, blocks(1, 101));
+
+        assertThat(appended).as("eight blocks of a megabyte fit").hasSize(109);
     }
 }

@@ -62,6 +62,9 @@ public final class CompactProposalBuffer {
 
     /** Adds a voter's proposal and fetches its missing payments. */
     public void add(ConnectionId from, CompactProposal proposal) {
+        if (refuseIfTooLarge(from, proposal, List.of())) {
+            return;
+        }
         List<Transaction> payments = new ArrayList<>();
         List<Hash> lacking =
                 findPayments(proposal, payments).stream().filter(this::isMissing).toList();
@@ -104,25 +107,29 @@ public final class CompactProposalBuffer {
                 remove(from);
             } else if (findPayments(waits.proposal(), waits.payments()).isEmpty()) {
                 remove(from);
-                rebuild(from, waits.proposal(), waits.payments()).ifPresent(rebuilt::add);
+                if (!refuseIfTooLarge(from, waits.proposal(), waits.payments())) {
+                    rebuilt.add(new Rebuilt(from, waits.proposal().expand(waits.payments())));
+                }
             }
         }
         return rebuilt;
     }
 
-    private Optional<Rebuilt> rebuild(
+    /** Reports a proposal whose outline and payments exceed a block. Repeated txids could expand to gigabytes. */
+    private boolean refuseIfTooLarge(
             ConnectionId from, CompactProposal proposal, List<Transaction> payments) {
-        // A short message that repeats the txid of a large payment would expand to gigabytes.
-        long bytes = payments.stream().mapToLong(Bincode::size).sum();
-        if (bytes > BlockRules.MAX_BLOCK_BYTES) {
-            step.add(
-                    new NodeReport.MessageRefused(
-                            from,
-                            "a compact proposal names payments of %d bytes, and a block has %d at most"
-                                    .formatted(bytes, BlockRules.MAX_BLOCK_BYTES)));
-            return Optional.empty();
+        long bytes =
+                Bincode.size(proposal.outline().block())
+                        + payments.stream().mapToLong(Bincode::size).sum();
+        if (bytes <= BlockRules.MAX_BLOCK_BYTES) {
+            return false;
         }
-        return Optional.of(new Rebuilt(from, proposal.expand(payments)));
+        step.add(
+                new NodeReport.MessageRefused(
+                        from,
+                        "a compact proposal expands to %d bytes, and a block has %d at most"
+                                .formatted(bytes, BlockRules.MAX_BLOCK_BYTES)));
+        return true;
     }
 
     /** Appends the proposal's next payments up to the first missing one, and returns the txids from there on. */

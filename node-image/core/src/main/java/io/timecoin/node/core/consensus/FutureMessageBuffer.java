@@ -1,7 +1,10 @@
 package io.timecoin.node.core.consensus;
 
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +21,6 @@ final class FutureMessageBuffer {
     /** A proposal and two votes for each of the first rounds of a height, with room to spare. */
     static final int PER_CONNECTION = 16;
 
-    /** A voter leads at most one of the first rounds, and a proposal may be as large as a block. */
-    static final int PROPOSALS_PER_CONNECTION = 1;
-
     private final NavigableMap<Long, SortedMap<ConnectionId, List<ConsensusMessage>>> waiting =
             new TreeMap<>();
 
@@ -33,15 +33,22 @@ final class FutureMessageBuffer {
         List<ConsensusMessage> messages =
                 waiting.computeIfAbsent(height, key -> new TreeMap<>())
                         .computeIfAbsent(from, id -> new ArrayList<>());
-        if (messages.size() < PER_CONNECTION
-                && !(message instanceof BlockProposal
-                        && proposals(messages) >= PROPOSALS_PER_CONNECTION)) {
+        if (messages.size() < PER_CONNECTION && fitsBeside(messages, message)) {
             messages.add(message);
         }
     }
 
-    private static long proposals(List<ConsensusMessage> messages) {
-        return messages.stream().filter(BlockProposal.class::isInstance).count();
+    /**
+     * Proposals and certificates may take megabytes, so a connection buffers one of each: a voter leads at most one of
+     * the first rounds, and one certificate decides a height.
+     */
+    private static boolean fitsBeside(List<ConsensusMessage> messages, ConsensusMessage message) {
+        if (message instanceof BlockProposal proposal) {
+            return messages.stream().noneMatch(BlockProposal.class::isInstance)
+                    && Bincode.size(proposal.block()) <= BlockRules.MAX_BLOCK_BYTES;
+        }
+        return !(message instanceof BlockCommit)
+                || messages.stream().noneMatch(BlockCommit.class::isInstance);
     }
 
     /** Removes and returns the messages for a height, ordered by connection and then by arrival. */

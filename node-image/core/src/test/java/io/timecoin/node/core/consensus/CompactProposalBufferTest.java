@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.MasternodeReward;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxOutput;
@@ -84,6 +86,36 @@ class CompactProposalBufferTest {
 
         assertThat(proposals.takeComplete(6)).isEmpty();
         assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
+    }
+
+    @Test
+    void theRewardsOfAProposalCountTowardsItsSize() {
+        TxOutput filler = new TxOutput(1, Bytes.of(new byte[TransactionRules.MAX_BYTES]));
+        Transaction large = new Transaction(1, List.of(), List.of(filler), 0, 0);
+        hold(large);
+
+        proposals.add(LEADER, padded(large, BlockRules.MAX_BLOCK_BYTES - 1_000));
+
+        assertThat(proposals.takeComplete(6)).isEmpty();
+        assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
+    }
+
+    @Test
+    void aProposalThatIsTooLargeWithoutItsPaymentsDoesNotWaitForThem() {
+        proposals.add(LEADER, padded(lacked, BlockRules.MAX_BLOCK_BYTES));
+
+        assertThat(fetched).isEmpty();
+        assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
+    }
+
+    private static CompactProposal padded(Transaction payment, int bytes) {
+        Block plain = proposal(List.of(payment)).block();
+        Block block =
+                new Block(
+                        plain.header(),
+                        plain.transactions(),
+                        List.of(new MasternodeReward("x".repeat(bytes), 0)));
+        return CompactProposal.of(new BlockProposal(block, "", Bytes.EMPTY, 0, Optional.empty()));
     }
 
     private void hold(Transaction payment) {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.MasternodeReward;
 import io.timecoin.node.core.consensus.FutureMessageBuffer.Buffered;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import java.util.List;
@@ -49,6 +52,26 @@ class FutureMessageBufferTest {
         early.add(HOSTILE, 5, vote(5));
 
         assertThat(early.take(5)).hasSize(2);
+    }
+
+    @Test
+    void ofCertificatesWhichMayBeLargeEachPeerHasOne() {
+        BlockCommit certificate = new BlockCommit(Hash.ZERO, 5, List.of(), Optional.empty());
+        early.add(HOSTILE, 5, certificate);
+        early.add(HOSTILE, 5, certificate);
+        early.add(HOSTILE, 5, proposal(5));
+
+        assertThat(early.take(5)).hasSize(2);
+    }
+
+    @Test
+    void aProposalThatIsLargerThanAnyBlockIsNotKept() {
+        MasternodeReward padding = new MasternodeReward("x".repeat(BlockRules.MAX_BLOCK_BYTES), 0);
+        Block padded = new Block(proposal(5).block().header(), List.of(), List.of(padding));
+
+        early.add(HOSTILE, 5, new BlockProposal(padded, "", Bytes.EMPTY, 0, Optional.empty()));
+
+        assertThat(early.take(5)).isEmpty();
     }
 
     @Test
