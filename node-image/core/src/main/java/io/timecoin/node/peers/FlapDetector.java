@@ -35,7 +35,8 @@ final class FlapDetector {
     /** A flap expires after this long without another; the peer has been redialled by then. */
     private static final Duration RETENTION = MAX_PENALTY.multipliedBy(2);
 
-    private record Flap(String name, long peerStart, int drops, String reason, Instant at) {}
+    private record Flap(
+            String name, boolean reference, long peerStart, int drops, String reason, Instant at) {}
 
     private final Map<PeerAddress, Flap> flaps = new BoundedMap<>(MAX_ADDRESSES);
 
@@ -51,7 +52,15 @@ final class FlapDetector {
                         .map(Flap::drops)
                         .orElse(0);
         String name = session.peer.map(PeerInfo::name).orElse("");
-        flaps.put(address, new Flap(name, session.startMillis(), before + 1, reason, now));
+        flaps.put(
+                address,
+                new Flap(
+                        name,
+                        session.hello.isEmpty(),
+                        session.startMillis(),
+                        before + 1,
+                        reason,
+                        now));
     }
 
     void remove(PeerAddress address) {
@@ -84,7 +93,8 @@ final class FlapDetector {
                                                 address.toString(),
                                                 flap.name(),
                                                 flap.drops(),
-                                                flap.reason()))
+                                                flap.reason(),
+                                                flap.reference()))
                                 .stream())
                 .toList();
     }

@@ -50,7 +50,7 @@ class FlappingTest {
                         List.of(0L, 15L, 30L, 60L, 120L, 240L, 480L, 600L, 600L),
                         (wait, least) -> assertThat(wait).isBetween(least, least + 3));
         assertThat(table.flapping())
-                .containsExactly(new FlappingPeer(REFERENCE.toString(), "old", 9, "reset"));
+                .containsExactly(new FlappingPeer(REFERENCE.toString(), "old", 9, "reset", true));
     }
 
     @ParameterizedTest
@@ -97,6 +97,7 @@ class FlappingTest {
         }
 
         assertThat(table.flapping()).extracting(FlappingPeer::drops).containsExactly(8);
+        assertThat(table.flapping()).noneMatch(FlappingPeer::reference);
     }
 
     @Test

@@ -89,7 +89,7 @@ public final class FakeNode implements NodeQuery {
             "peers":[{"nodeId":"%2$s","name":"free-0","address":"127.0.0.1:24100",\
             "direction":"Outbound","encrypted":true,"connectedSeconds":9.5,"height":0,"version":"1.0.0",\
             "rttMillis":0.4,"pongs":1,"missedPongs":0}],\
-            "flappingPeers":[{"address":"198.51.100.7:24100","name":"","drops":3,"reason":"reset"}],\
+            "flappingPeers":[{"address":"198.51.100.7:24100","name":"","drops":3,"reason":"reset","reference":true}],\
             "waitingToStop":[{"nodeId":"%2$s","name":"free-0","since":"2026-11-20T10:00:20Z","lacking":1}],\
             "rules":{"inForce":1,"known":2,"waitingFor":["%2$s"]},\
             "seats":{"byMotion":false,"set":0,"handover":0,\

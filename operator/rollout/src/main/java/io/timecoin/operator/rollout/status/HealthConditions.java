@@ -5,6 +5,7 @@ import static io.timecoin.operator.rollout.status.ConditionResult.unknown;
 import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
@@ -48,14 +49,23 @@ record HealthConditions(ReconcileContext context, Network network) {
         return context.input().hibernation().isPresent() && !context.input().isHibernated();
     }
 
+    private String causeOfFlapping() {
+        List<String> references = Members.flapping(network, FlappingPeer::reference);
+        return references.isEmpty()
+                ? "the nodes log the reason with 'connection lost'"
+                : "a reference node (%s) accepts only one per IP address"
+                        .formatted(MessageText.abbreviate(references));
+    }
+
     ConditionResult handshakesHealthy(ConnectionMatrix matrix) {
         ConditionType type = ConditionType.HANDSHAKES_HEALTHY;
         String counted = matrix.counts().summary() + " connections";
-        List<String> flapping = Members.flapping(network);
+        List<String> flapping = Members.flapping(network, _ -> true);
         if (matrix.isComplete() && !flapping.isEmpty()) {
             String who =
-                    "%s, but those with %s keep dropping within a minute; a reference node accepts only one per IP address"
-                            .formatted(counted, MessageText.abbreviate(flapping));
+                    "%s, but those with %s keep dropping within a minute; %s"
+                            .formatted(
+                                    counted, MessageText.abbreviate(flapping), causeOfFlapping());
             return yes(type, ConditionReason.PEER_FLAPPING, who);
         }
         if (matrix.isComplete()) {

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.status;
 
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
+import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Instance;
@@ -12,6 +13,7 @@ import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Builds {@code status.members}, and finds masternodes that are silent, halted or not approving payments. */
 final class Members {
@@ -66,11 +68,12 @@ final class Members {
                 .toList();
     }
 
-    /** Returns the peers whose connections keep dropping. Counts are omitted: each would change the status. */
-    static List<String> flapping(Network network) {
+    /** Returns the matching peers whose connections keep dropping. Counts are omitted: each would change the status. */
+    static List<String> flapping(Network network, Predicate<FlappingPeer> which) {
         return network.masternodes().stream()
                 .flatMap(one -> network.statusOf(one).stream())
                 .flatMap(status -> status.flappingPeers().stream())
+                .filter(which)
                 .map(peer ->
                         peer.name().isEmpty()
                                 ? peer.address()

@@ -76,11 +76,27 @@ class NodeReportsTest {
                 .singleElement()
                 .satisfies(trouble -> {
                     assertThat(trouble.getReason()).isEqualTo("PeerFlapping");
-                    assertThat(trouble.getMessage()).contains("198.51.100.7:24100");
+                    assertThat(trouble.getMessage())
+                            .contains("198.51.100.7:24100", "connection lost")
+                            .doesNotContain("reference node");
                 });
         assertThat(decision.events())
                 .extracting(RolloutEvent::reason)
                 .containsExactly(EventReason.PEER_FLAPPING);
+    }
+
+    @Test
+    void onlyAPeerThatIsAReferenceNodeIsCalledOne() throws IOException {
+        Decision decision =
+                decideWhere(
+                        "gold-0",
+                        "{'flappingPeers': [{'address': 'new:1'}, {'address': 'old:1', 'reference': true}]}");
+
+        assertThat(UnhealthyConditions.of(decision.status()))
+                .singleElement()
+                .satisfies(trouble ->
+                        assertThat(trouble.getMessage())
+                                .contains("new:1", "a reference node (old:1) accepts only one"));
     }
 
     private static @Nullable MemberState state(TimeNetworkStatus status, String name) {
