@@ -6,6 +6,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.timecoin.node.crypto.PerThread;
+import io.timecoin.node.loop.EventLoop;
+import io.timecoin.node.loop.Inbox;
 import java.io.File;
 import java.nio.file.Files;
 import java.security.SecureRandom;
@@ -36,13 +38,23 @@ class CorePurityTest {
                         "java.net..",
                         "java.nio.channels..",
                         "java.nio.file..",
-                        "java.util.concurrent..",
                         "org.slf4j..",
                         "io.netty..",
                         "org.rocksdb..")
                 .orShould()
                 .dependOnClassesThat()
                 .belongToAnyOf(File.class, Files.class, Thread.class, ThreadLocal.class)
+                .check(CORE);
+    }
+
+    @Test
+    void onlyTheEventLoopTakesWorkFromOtherThreads() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(PerThread.class, EventLoop.class, Inbox.class)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.util.concurrent..")
                 .check(CORE);
     }
 

@@ -321,6 +321,7 @@ public final class VirtualNode implements Endpoint {
         writes++;
         List<NodeEffect> done = crash.map(now -> now.survivingEffects(effects)).orElse(effects);
         disk.write(NodeEffect.writes(done));
+        core.ifPresent(NodeCore::written);
         done.forEach(this::perform);
         if (crash.isPresent()) {
             plannedCrash = Optional.empty();

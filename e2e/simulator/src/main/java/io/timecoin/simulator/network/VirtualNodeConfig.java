@@ -13,6 +13,7 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.Capability;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class VirtualNodeConfig {
 
     private final Set<NodeId> endorsed = new TreeSet<>();
     private Optional<Runnable> signatureCounter = Optional.empty();
+    private Slices slices = Slices.DEFAULT;
     private String version = "1.0.0";
     private PeerSettings peers = TEST_NETWORK;
     private SyncSettings sync = SyncSettings.DEFAULT;
@@ -83,6 +85,10 @@ public final class VirtualNodeConfig {
 
     public void configure(RuleSettings settings) {
         rules = settings;
+    }
+
+    public void configure(Slices sizes) {
+        slices = sizes;
     }
 
     public void runVersion(String text) {
@@ -139,6 +145,6 @@ public final class VirtualNodeConfig {
                         now.toEpochMilli(),
                         capabilities,
                         Optional.of(address));
-        return new NodeSettings(genesis, local, "", peers, Timeouts.DEFAULT, sync, rules);
+        return new NodeSettings(genesis, local, "", peers, Timeouts.DEFAULT, sync, rules, slices);
     }
 }

@@ -8,6 +8,7 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.loop.StateMachine;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.LocalNode;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * Fetches the genesis from peers for a node that knows only its hash. The hash is enough for the handshake, so the node
  * connects as usual and requests the genesis. A response is accepted only if its hash matches.
  */
-public final class GenesisDiscovery {
+public final class GenesisDiscovery implements StateMachine {
     private final Step<NodeEffect> step = new Step<>();
     private final PeerEffectHandler performer =
             new PeerEffectHandler(step, this::ready, (_, _) -> {}, this::received);
@@ -42,7 +43,7 @@ public final class GenesisDiscovery {
         this.wanted = local.genesis();
     }
 
-    /** Handles one event at the given time and returns the effects to perform, in order. */
+    @Override
     public List<NodeEffect> step(NodeEvent event, Instant now) {
         step.begin(now);
         switch (event) {
@@ -62,6 +63,13 @@ public final class GenesisDiscovery {
         }
         return step.end();
     }
+
+    // Without a store, there is nothing to write or to read ahead.
+    @Override
+    public void written() {}
+
+    @Override
+    public void prefetch(List<NodeEvent> upcoming) {}
 
     /** Returns the genesis, once a peer has sent it. */
     public Optional<Genesis> found() {

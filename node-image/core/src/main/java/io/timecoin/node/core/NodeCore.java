@@ -33,6 +33,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.heartbeat.HeartbeatView;
+import io.timecoin.node.loop.StateMachine;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.peers.PeerTable;
@@ -60,7 +61,7 @@ import java.util.Optional;
  *
  * <p>It composes the peer table, block sync, consensus, finality, heartbeats, recovery and coordinated shutdown.
  */
-public final class NodeCore {
+public final class NodeCore implements StateMachine {
     private final Step<NodeEffect> step = new Step<>();
     private final PeerEffectHandler performer =
             new PeerEffectHandler(step, this::peerReady, this::peerDisconnected, this::received);
@@ -167,7 +168,10 @@ public final class NodeCore {
         shutdown = new ShutdownDriver(settings, chain, peers, readiness, activity, step);
         proposals =
                 new CompactProposalBuffer(
-                        finality.state().contents()::unconfirmed, finality::requestProposed, step);
+                        finality.state().contents()::unconfirmed,
+                        finality::requestProposed,
+                        settings.slices(),
+                        step);
         chainMessages =
                 new BlockMessageRouter(
                         chain,
@@ -200,10 +204,9 @@ public final class NodeCore {
         statusView = new StatusView(settings, chain, peers, driver, heard, readiness, shutdown);
     }
 
-    /** Handles one event at the given time and returns the effects to perform, in order. */
+    @Override
     public List<NodeEffect> step(NodeEvent event, Instant now) {
         step.begin(now);
-        chain.beginStep();
         switch (event) {
             case NodeEvent.Started() -> start();
             case NodeEvent.Peers(PeerEvent peerEvent) -> stepPeers(peerEvent);
@@ -222,9 +225,14 @@ public final class NodeCore {
         return step.end();
     }
 
-    /** Reads the outputs that upcoming events will need in one batch, between two steps. No step's result depends on it. */
+    @Override
+    public void written() {
+        chain.written();
+        finality.state().written();
+    }
+
+    @Override
     public void prefetch(List<NodeEvent> upcoming) {
-        chain.beginStep();
         List<Transaction> payments = new ArrayList<>();
         for (NodeEvent event : upcoming) {
             if (event instanceof NodeEvent.Submitted(_, Transaction payment)) {

@@ -6,7 +6,6 @@ import io.timecoin.node.chain.TransactionVerdict;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.approval.Approvals;
-import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingState;
@@ -15,6 +14,7 @@ import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.mempool.UtxoSums;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,7 +28,7 @@ final class Certifier {
     private final Orphans orphans;
     private final SpendableOutputs outputs;
     private final Approvals approvals;
-    private final Certificates certificates;
+    private final BufferedStore store;
     private final UtxoSums sums;
     private final FinalityNotifier announcements;
     private final Step<FinalityEffect> step;
@@ -41,7 +41,7 @@ final class Certifier {
             Orphans orphans,
             SpendableOutputs outputs,
             Approvals approvals,
-            Certificates certificates,
+            BufferedStore store,
             UtxoSums sums,
             Step<FinalityEffect> step) {
         this.chain = chain;
@@ -50,7 +50,7 @@ final class Certifier {
         this.orphans = orphans;
         this.outputs = outputs;
         this.approvals = approvals;
-        this.certificates = certificates;
+        this.store = store;
         this.sums = sums;
         this.announcements = new FinalityNotifier(chain, outputs, step);
         this.step = step;
@@ -124,7 +124,7 @@ final class Certifier {
         approvals.certified(pending);
         sums.add(pending);
         if (!pending.isCertificateStored()) {
-            certificates.store(certificate);
+            store.saveCertificate(certificate);
         }
         if (!again) {
             finalized++;

@@ -23,8 +23,6 @@ import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.handover.LockedTransactions;
-import io.timecoin.node.finality.mempool.Certificates;
-import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PaymentSource;
@@ -32,7 +30,9 @@ import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.mempool.TopologicalSort;
 import io.timecoin.node.finality.mempool.UtxoSums;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,7 @@ public final class Finality {
 
     private final FinalityChain chain;
     private final Optional<Signer> own;
-    private final FinalityStore stored;
+    private final BufferedStore store;
     private final Mempool pool = new Mempool();
     private final EarlyApprovals early;
     private final Set<Hash> confirmed =
@@ -85,62 +85,50 @@ public final class Finality {
             FinalityChain chain,
             TransactionRules rules,
             Optional<Signer> own,
-            FinalityStore stored) {
+            FinalityStore stored,
+            Slices slices) {
         this.chain = chain;
         this.own = own;
-        this.stored = stored;
+        this.store = new BufferedStore(stored, step);
         this.set = chain.set();
-        Locks locks = new Locks(stored);
         this.early = new EarlyApprovals(chain);
         Orphans orphans = new Orphans();
-        Certificates certificates = new Certificates(stored, step);
         this.backPressure = new BackPressure(chain, pool);
-        this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);
-        this.outputs = new SpendableOutputs(chain, pool, locks);
-        UtxoSums sums = new UtxoSums(pool, outputs);
-        this.contents = new MempoolView(chain, pool, stored, certificates, sums);
+        this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, store, step);
+        this.outputs = new SpendableOutputs(chain, pool, store);
+        UtxoSums sums = new UtxoSums(pool, outputs, slices);
+        this.contents = new MempoolView(chain, pool, store, sums);
 
         this.handover =
                 new LockHandover(
                         chain,
                         rules,
                         own,
-                        stored,
-                        new LockedTransactions(stored, pool, confirmed, certificates),
-                        locks,
+                        store,
+                        new LockedTransactions(store, pool, confirmed),
+                        slices,
                         step,
                         this::readmit);
         this.probe = new ApprovalProbe(rules, own);
-        this.doubles = new DoubleApprovalDetector(pool, early, certificates, step);
+        this.doubles = new DoubleApprovalDetector(pool, early, store, step);
         this.approvals =
                 new Approvals(
-                        chain, rules.chainId(), own, pool, locks, handover, step, this::approved);
+                        chain, rules.chainId(), own, pool, store, handover, step, this::approved);
         this.certifier =
-                new Certifier(
-                        chain, rules, pool, orphans, outputs, approvals, certificates, sums, step);
+                new Certifier(chain, rules, pool, orphans, outputs, approvals, store, sums, step);
         this.cleaner =
                 new MempoolCleaner(
                         pool,
                         confirmed,
                         early,
-                        locks,
                         certifier,
                         new FinalityNotifier(chain, outputs, step),
+                        slices,
                         step);
         this.intake =
                 new TransactionIntake(
-                        chain,
-                        rules,
-                        stored,
-                        pool,
-                        confirmed,
-                        orphans,
-                        outputs,
-                        early,
-                        certificates,
-                        doubles,
-                        certifier,
-                        step);
+                        chain, rules, store, pool, confirmed, orphans, outputs, early, doubles,
+                        certifier, step);
     }
 
     /** Handles an event and returns the effects to perform, in order. */
@@ -172,6 +160,11 @@ public final class Finality {
         approvals.arm();
         backPressure.observe(time);
         return step.end();
+    }
+
+    /** Reports that the store holds the effects of all earlier steps, which are kept in memory until then. */
+    public void written() {
+        store.written();
     }
 
     /** Hints that these payments are about to arrive; see {@link SpendableOutputs#prefetch}. */
@@ -250,8 +243,7 @@ public final class Finality {
     }
 
     private void start() {
-        for (Transaction transaction :
-                TopologicalSort.sort(Mempool.asManyAsFit(stored.pending()))) {
+        for (Transaction transaction : TopologicalSort.sort(Mempool.asManyAsFit(store.pending()))) {
             intake.admit(transaction, PaymentSource.STORE, false);
             pool.find(transaction.txid()).ifPresent(PendingTransaction::restoreLock);
         }
@@ -320,6 +312,7 @@ public final class Finality {
     }
 
     private void committed(Block block) {
+        store.committed(block);
         List<Transaction> newParents = cleaner.committed(block);
         handover.committed(block);
         // Switch sets first: no approval from the previous set may count in the new one.

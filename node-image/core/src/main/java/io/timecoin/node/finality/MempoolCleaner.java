@@ -6,9 +6,9 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.approval.EarlyApprovals;
-import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,9 +24,6 @@ import java.util.Set;
  * rivals there, keep new ones out, and their outputs were spendable already.
  */
 final class MempoolCleaner {
-    /** Inputs and outputs in one slice: about 2 ms. */
-    static final int SLICE = 1_024;
-
     /** The time between two slices. Nothing waits for them, and payments need the CPU most right after a commit. */
     static final Duration PAUSE = Duration.ofMillis(10);
 
@@ -36,9 +33,9 @@ final class MempoolCleaner {
     private final Mempool pool;
     private final Set<Hash> confirmed;
     private final EarlyApprovals early;
-    private final Locks locks;
     private final Certifier certifier;
     private final FinalityNotifier notifier;
+    private final Slices slices;
     private final Step<FinalityEffect> step;
     private Optional<Removal> removal = Optional.empty();
 
@@ -46,16 +43,16 @@ final class MempoolCleaner {
             Mempool pool,
             Set<Hash> confirmed,
             EarlyApprovals early,
-            Locks locks,
             Certifier certifier,
             FinalityNotifier notifier,
+            Slices slices,
             Step<FinalityEffect> step) {
         this.pool = pool;
         this.confirmed = confirmed;
         this.early = early;
-        this.locks = locks;
         this.certifier = certifier;
         this.notifier = notifier;
+        this.slices = slices;
         this.step = step;
     }
 
@@ -82,7 +79,7 @@ final class MempoolCleaner {
 
     /** Handles {@link FinalityTimer#CLEAN}. */
     void nextSlice() {
-        removal.ifPresent(open -> remove(open, SLICE));
+        removal.ifPresent(open -> remove(open, slices.cleaning()));
         if (removal.isPresent()) {
             step.add(new FinalityEffect.Arm(FinalityTimer.CLEAN, PAUSE));
         }
@@ -119,7 +116,6 @@ final class MempoolCleaner {
 
     private void confirm(Transaction payment, Block block) {
         confirmed.add(payment.txid());
-        payment.spends().forEach(locks::spent);
         notifier.confirmed(payment, block);
     }
 }

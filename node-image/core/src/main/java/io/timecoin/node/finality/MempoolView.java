@@ -6,13 +6,12 @@ import io.timecoin.node.chain.KnownPayments;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
-import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.PendingView;
-import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.UtxoSums;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,20 +33,13 @@ public final class MempoolView implements KnownPayments {
 
     private final FinalityChain chain;
     private final Mempool pool;
-    private final FinalityStore stored;
-    private final Certificates certificates;
+    private final BufferedStore store;
     private final UtxoSums sums;
 
-    public MempoolView(
-            FinalityChain chain,
-            Mempool pool,
-            FinalityStore stored,
-            Certificates certificates,
-            UtxoSums sums) {
+    public MempoolView(FinalityChain chain, Mempool pool, BufferedStore store, UtxoSums sums) {
         this.chain = chain;
         this.pool = pool;
-        this.stored = stored;
-        this.certificates = certificates;
+        this.store = store;
         this.sums = sums;
     }
 
@@ -131,14 +123,14 @@ public final class MempoolView implements KnownPayments {
 
     /** Returns the stored certificate of a transaction, which may already be in a block. */
     public Optional<FinalityCertificate> certificate(Hash txid) {
-        return certificates.find(txid);
+        return store.certificate(txid);
     }
 
     /** Returns a transaction from the mempool or, if it was locked and then dropped, from the store. */
     public Optional<Known> known(Hash txid) {
         return pool.find(txid)
                 .map(PendingTransaction::transaction)
-                .or(() -> stored.transaction(txid))
+                .or(() -> store.transaction(txid))
                 .map(transaction -> new Known(transaction, certificate(txid)));
     }
 

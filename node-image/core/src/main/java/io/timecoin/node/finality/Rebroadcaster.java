@@ -4,10 +4,10 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
-import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -56,19 +56,19 @@ final class Rebroadcaster {
     private final FinalityChain chain;
     private final Mempool pool;
     private final Orphans orphans;
-    private final Certificates certificates;
+    private final BufferedStore store;
     private final Step<FinalityEffect> step;
 
     Rebroadcaster(
             FinalityChain chain,
             Mempool pool,
             Orphans orphans,
-            Certificates certificates,
+            BufferedStore store,
             Step<FinalityEffect> step) {
         this.chain = chain;
         this.pool = pool;
         this.orphans = orphans;
-        this.certificates = certificates;
+        this.store = store;
         this.step = step;
     }
 
@@ -122,8 +122,7 @@ final class Rebroadcaster {
     }
 
     private void broadcastCertificate(PendingTransaction pending) {
-        certificates
-                .find(pending.txid())
+        store.certificate(pending.txid())
                 .ifPresent(old -> step.add(new FinalityEffect.Show(pending.transaction(), old)));
         pending.certificateSentAt(step.now());
     }

@@ -7,11 +7,9 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
-import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
-import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.MempoolAdmission;
 import io.timecoin.node.finality.mempool.Orphans;
@@ -19,6 +17,7 @@ import io.timecoin.node.finality.mempool.PaymentSource;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.util.Optional;
 import java.util.Set;
@@ -26,13 +25,12 @@ import java.util.Set;
 /** Takes a transaction from a client, a peer or the store into the mempool, then relays and announces it. */
 final class TransactionIntake {
     private final FinalityChain chain;
-    private final FinalityStore stored;
+    private final BufferedStore store;
     private final Mempool pool;
     private final Set<Hash> confirmed;
     private final Orphans orphans;
     private final SpendableOutputs outputs;
     private final EarlyApprovals early;
-    private final Certificates certificates;
     private final DoubleApprovalDetector doubles;
     private final Certifier certifier;
     private final Step<FinalityEffect> step;
@@ -42,24 +40,22 @@ final class TransactionIntake {
     TransactionIntake(
             FinalityChain chain,
             TransactionRules rules,
-            FinalityStore stored,
+            BufferedStore store,
             Mempool pool,
             Set<Hash> confirmed,
             Orphans orphans,
             SpendableOutputs outputs,
             EarlyApprovals early,
-            Certificates certificates,
             DoubleApprovalDetector doubles,
             Certifier certifier,
             Step<FinalityEffect> step) {
         this.chain = chain;
-        this.stored = stored;
+        this.store = store;
         this.pool = pool;
         this.confirmed = confirmed;
         this.orphans = orphans;
         this.outputs = outputs;
         this.early = early;
-        this.certificates = certificates;
         this.doubles = doubles;
         this.certifier = certifier;
         this.step = step;
@@ -86,12 +82,12 @@ final class TransactionIntake {
         doubles.check(transaction, txid);
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
         Optional<FinalityCertificate> kept =
-                isOutsideBlocks ? certificates.findPending(txid) : certificates.find(txid);
+                isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
         boolean isFinal =
                 origin == PaymentSource.CERTIFICATE
                         || kept.isPresent()
                         || early.voters(txid).size() >= chain.members().quorum();
-        if (isFinal && !isOutsideBlocks && stored.isInBlock(txid)) {
+        if (isFinal && !isOutsideBlocks && store.isInBlock(txid)) {
             early.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
         }

@@ -10,6 +10,7 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.step.Slices;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class MempoolCleanerTest {
             new FinalityEffect.Arm(FinalityTimer.CLEAN, MempoolCleaner.PAUSE);
 
     /** Each payment has an input and an output. */
-    private static final int PER_SLICE = MempoolCleaner.SLICE / 2;
+    private static final int PER_SLICE = Slices.DEFAULT.cleaning() / 2;
 
     private final OneApprover node = new OneApprover();
     private final Finality finality = node.finality;

@@ -283,6 +283,6 @@ class MempoolLimitsTest {
     }
 
     private List<FinalityEffect> step(FinalityEvent event) {
-        return world.store(finality.step(event, now));
+        return world.tick(finality, List.of(event), now);
     }
 }

@@ -30,6 +30,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.step.Slices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ final class OneApprover {
 
     /** Returns a new process of the masternode, which starts from what {@link #store} has written. */
     Finality restarted() {
-        return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk);
+        return new Finality(
+                new Chain(), rules, Optional.of(signers.getFirst()), disk, Slices.DEFAULT);
     }
 
     /** Writes these effects, and returns them. */
@@ -75,16 +77,26 @@ final class OneApprover {
         return effects;
     }
 
-    /** Processes an event and all following slices of a takeover. Writes and returns their effects. */
+    /** Processes an event and all following slices of a takeover, a tick each. Returns their effects. */
     List<FinalityEffect> settle(Finality process, FinalityEvent event, Instant now) {
         FinalityEffect slice = new FinalityEffect.Arm(FinalityTimer.TAKEOVER, Duration.ZERO);
-        List<FinalityEffect> last = store(process.step(event, now));
+        FinalityEvent due = new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER);
+        List<FinalityEffect> last = tick(process, List.of(event), now);
         List<FinalityEffect> all = new ArrayList<>(last);
         while (last.contains(slice)) {
-            last = store(process.step(new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER), now));
+            last = tick(process, List.of(due), now);
             all.addAll(last);
         }
         return all;
+    }
+
+    /** Processes all events before it writes any of their effects, as the event loop does. Returns the effects. */
+    List<FinalityEffect> tick(Finality process, List<FinalityEvent> events, Instant now) {
+        List<FinalityEffect> effects = new ArrayList<>();
+        events.forEach(event -> effects.addAll(process.step(event, now)));
+        store(effects);
+        process.written();
+        return effects;
     }
 
     /** Commits a block with these payments to the outputs and the store. */

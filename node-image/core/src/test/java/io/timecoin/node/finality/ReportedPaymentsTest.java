@@ -10,11 +10,13 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.simulated.StubSignatures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -131,6 +133,58 @@ class ReportedPaymentsTest {
     }
 
     @Test
+    void aPaymentThatAnEarlierReleaseLeftUncheckedIsLockedBeforeTheFirstApproval() {
+        leaveUnchecked(world.payment());
+
+        List<FinalityEffect> first =
+                world.tick(
+                        node,
+                        List.of(
+                                new FinalityEvent.Started(),
+                                new FinalityEvent.Submitted(0, world.secondPayment()),
+                                new FinalityEvent.TimerFired(FinalityTimer.APPROVE)),
+                        NOW);
+        take(new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER));
+
+        assertThat(first).noneMatch(FinalityEffect.Approve.class::isInstance);
+        assertThat(approvedAfter()).containsExactly(world.payment().txid());
+        assertThat(world.disk.reportedPayments()).isEmpty();
+    }
+
+    @Test
+    void anUncheckedPaymentReplacesNoLockAndIsLoggedWithItsRival() {
+        Transaction payment = world.payment();
+        Transaction rival = world.secondPayment();
+        world.disk.saveLocks(rival, 1);
+        leaveUnchecked(payment);
+
+        List<FinalityEffect> effects = take(new FinalityEvent.Started());
+
+        assertThat(effects)
+                .containsOnlyOnce(new FinalityEffect.LateConflict(payment.txid(), rival.txid()));
+        assertThat(world.disk.lock(payment.spends().getFirst()).orElseThrow().txid())
+                .isEqualTo(rival.txid());
+        assertThat(approvedAfter(payment)).doesNotContain(payment.txid());
+    }
+
+    @Test
+    void aPaymentThatALateCheckCannotLockIsLeftForTheNextTakeover() {
+        Transaction parent = world.payment();
+        Transaction approved = world.payments(1).getFirst();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), approved);
+        handOver(List.of(reported));
+        assertThat(approvedAfter(approved)).containsExactly(approved.txid());
+        take(world.commit(NOW, parent));
+
+        world.beginSet(4);
+        take(world.commit(NOW));
+        IntStream.rangeClosed(1, 3).forEach(voter -> take(world.report(voter, 1, false)));
+
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(node.lockedTransactions()).containsExactlyInAnyOrder(reported, approved);
+    }
+
+    @Test
     void aChainIsLockedWholeAlthoughTheMempoolRefusesIt() {
         List<Transaction> chain =
                 Stream.iterate(world.payment(), world::paymentAfter).limit(300).toList();
@@ -205,6 +259,15 @@ class ReportedPaymentsTest {
         assertThat(node.reportOf(0)).hasSize(LockReport.MAX_PARTS);
         world.disk.saveLocks(world.payment(), 1);
         assertThat(world.restarted().reportOf(0)).isEmpty();
+    }
+
+    /** Prepares a process whose store has completed the handover without checking the payment, as 1.2.0 could. */
+    private void leaveUnchecked(Transaction payment) {
+        PublicKey reporter = new StubSignatures().signer("reporter").publicKey();
+        world.beginSet(5);
+        world.disk.adopt(1);
+        world.disk.saveReported(new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED));
+        node = world.restarted();
     }
 
     /** Spends this output and the coin of another payment. */

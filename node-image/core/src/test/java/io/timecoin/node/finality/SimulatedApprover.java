@@ -19,6 +19,7 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
+import io.timecoin.node.step.Slices;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,14 @@ final class SimulatedApprover implements FinalityChain {
 
     void restartIfDown() {
         if (finality.isEmpty()) {
-            finality = Optional.of(new Finality(this, world.rules(), Optional.of(signer), disk));
+            finality =
+                    Optional.of(
+                            new Finality(
+                                    this,
+                                    world.rules(),
+                                    Optional.of(signer),
+                                    disk,
+                                    Slices.DEFAULT));
             take(new FinalityEvent.Started());
         }
     }
@@ -124,7 +132,7 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     private void step(FinalityEvent event) {
-        finality.ifPresent(machine -> perform(machine.step(event, world.now())));
+        finality.ifPresent(machine -> perform(machine, machine.step(event, world.now())));
     }
 
     /** Returns how many reports of other masternodes complete a quorum of the set. */
@@ -243,8 +251,9 @@ final class SimulatedApprover implements FinalityChain {
                 : finality.map(machine -> machine.reportOf(set)).orElse(List.of());
     }
 
-    private void perform(List<FinalityEffect> effects) {
+    private void perform(Finality machine, List<FinalityEffect> effects) {
         effects.forEach(this::store);
+        machine.written();
         effects.forEach(this::perform);
     }
 
@@ -263,6 +272,7 @@ final class SimulatedApprover implements FinalityChain {
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,
                     FinalityEffect.ClearReported _,
+                    FinalityEffect.LateConflict _,
                     FinalityEffect.Answer _,
                     FinalityEffect.Notify _ -> {}
             case FinalityEffect.FoundEvidence(var evidence) -> world.convicted(evidence.signer());

@@ -10,7 +10,7 @@ import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEvent;
-import io.timecoin.node.finality.mempool.UtxoSums;
+import io.timecoin.node.step.Slices;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class UtxoSumsTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
 
     /** Each payment has an input and an output. */
-    private static final int GROUP = UtxoSums.GROUP_CHANGES / 2;
+    private static final int GROUP = Slices.DEFAULT.summedChanges() / 2;
 
     private final OneApprover node = new OneApprover();
     private final List<Transaction> payments = node.payments(2 * GROUP + 1);

@@ -157,6 +157,7 @@ public final class NodeMetrics {
             case ShutdownDelayed _,
                     ShuttingDown _,
                     NodeReport.RuleSetActivated _,
+                    NodeReport.LockConflict _,
                     NodeReport.Recovered _,
                     NodeReport.MotionCarried _ -> {}
         }

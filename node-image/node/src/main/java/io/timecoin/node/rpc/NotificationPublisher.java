@@ -46,6 +46,7 @@ public record NotificationPublisher(
                     NodeReport.SyncFinished _,
                     NodeReport.BlockBackfilled _,
                     NodeReport.MessageRefused _,
+                    NodeReport.LockConflict _,
                     NodeReport.TransactionHeldBack _,
                     NodeReport.Resent _,
                     NodeReport.UtxoMismatch _,

@@ -33,6 +33,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.simulated.MemoryFinalityStore;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
@@ -71,7 +72,8 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                     new TransactionRules(
                             NetworkType.TESTNET, FakeNode.GENESIS.block().hash(), new Ed25519()),
                     Optional.empty(),
-                    stored());
+                    stored(),
+                    Slices.DEFAULT);
 
     private FinalityStore stored() {
         store.certificates().put(COIN.txid(), certificate(COIN.txid()).orElseThrow());

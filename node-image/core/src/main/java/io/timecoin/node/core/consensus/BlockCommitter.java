@@ -16,6 +16,7 @@ import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.VoterActivity;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.util.List;
@@ -35,13 +36,8 @@ record BlockCommitter(
         MissedSlots missedSlots,
         VoterActivity activity,
         long rebuiltFor,
+        Slices slices,
         Step<NodeEffect> step) {
-    /** A block with this many UTXO changes takes over 10 ms to encode, for which payments should not wait. */
-    static final int MIN_PREPARED_CHANGES = 2_048;
-
-    /** A block with this many UTXO changes takes over a millisecond to commit. */
-    static final int MIN_PAUSED_CHANGES = 128;
-
     /**
      * The first turn leaves this long to the payments that waited for the block's votes. Each turn has as long for its commit and the payments
      * that queued behind it.
@@ -54,7 +50,7 @@ record BlockCommitter(
     /** Records a decision. Returns whether its commit waits for {@link NodeTimer.CommitDue}. */
     boolean decided(Block block, int round) {
         budget.decided(BlockBudget.bytes(block), round, sinceSlot(block.height()));
-        boolean pauses = changes(block).size() >= MIN_PAUSED_CHANGES;
+        boolean pauses = changes(block).size() >= slices.pausedChanges();
         if (pauses) {
             int turn = chain.members().keys().headSet(own).size() % TURNS;
             step.add(
@@ -67,7 +63,7 @@ record BlockCommitter(
     /** Returns whether the block is large, and its commit waits for {@link NodeAction.PrepareCommit}. */
     boolean prepare(Block block) {
         List<UtxoChange> changes = changes(block);
-        boolean isLarge = changes.size() >= MIN_PREPARED_CHANGES;
+        boolean isLarge = changes.size() >= slices.preparedChanges();
         if (isLarge) {
             step.add(new NodeAction.PrepareCommit(block, changes));
             chain.prepareMembership(block, known);

@@ -9,6 +9,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.rules.RulesDriver;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -28,12 +29,6 @@ import java.util.TreeSet;
  * <p>A large block is validated in slices, between which the node handles other events, so that payments become final.
  */
 final class BlockValidator {
-    /** Inputs and outputs validated in one slice: about 3 ms. A payment waits for four slices or more. */
-    static final int SLICE = 1_536;
-
-    /** One pass over this many transactions takes about as long as a slice, and so is a step of its own. */
-    static final int MIN_DEFERRED_TRANSACTIONS = 2_048;
-
     /**
      * A block that is waiting for certificates.
      *
@@ -45,6 +40,7 @@ final class BlockValidator {
     private final LocalChain chain;
     private final FinalityDriver finality;
     private final RulesDriver rules;
+    private final Slices slices;
     private final Step<NodeEffect> step;
 
     /** The blocks whose certificates have not been looked up yet. */
@@ -57,16 +53,21 @@ final class BlockValidator {
     private boolean isPaused;
 
     BlockValidator(
-            LocalChain chain, FinalityDriver finality, RulesDriver rules, Step<NodeEffect> step) {
+            LocalChain chain,
+            FinalityDriver finality,
+            RulesDriver rules,
+            Slices slices,
+            Step<NodeEffect> step) {
         this.chain = chain;
         this.finality = finality;
         this.rules = rules;
+        this.slices = slices;
         this.step = step;
     }
 
     void add(Block block) {
         added.add(block);
-        if (block.transactions().size() < MIN_DEFERRED_TRANSACTIONS) {
+        if (block.transactions().size() < slices.deferredTransactions()) {
             findCertificates();
         } else {
             pause();
@@ -101,7 +102,7 @@ final class BlockValidator {
             findCertificates();
             pause();
         }
-        return waiting.isEmpty() || isPaused ? List.of() : validate(SLICE);
+        return waiting.isEmpty() || isPaused ? List.of() : validate(slices.validation());
     }
 
     boolean isPaused() {

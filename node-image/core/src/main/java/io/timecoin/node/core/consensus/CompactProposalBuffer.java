@@ -8,6 +8,7 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
@@ -42,6 +43,7 @@ public final class CompactProposalBuffer {
 
     private final Function<Hash, Optional<Transaction>> mempool;
     private final Consumer<List<Hash>> fetch;
+    private final Slices slices;
     private final Step<NodeEffect> step;
 
     /** Only the newest proposal of each connection, so that a faulty masternode cannot evict those of others. */
@@ -54,9 +56,11 @@ public final class CompactProposalBuffer {
     public CompactProposalBuffer(
             Function<Hash, Optional<Transaction>> mempool,
             Consumer<List<Hash>> fetch,
+            Slices slices,
             Step<NodeEffect> step) {
         this.mempool = mempool;
         this.fetch = fetch;
+        this.slices = slices;
         this.step = step;
     }
 
@@ -72,7 +76,7 @@ public final class CompactProposalBuffer {
         if (!lacking.isEmpty()) {
             fetchMissing();
         }
-        if (payments.size() >= BlockValidator.MIN_DEFERRED_TRANSACTIONS) {
+        if (payments.size() >= slices.deferredTransactions()) {
             isPaused = true;
             step.add(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
         }

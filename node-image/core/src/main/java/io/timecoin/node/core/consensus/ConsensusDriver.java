@@ -83,7 +83,7 @@ public final class ConsensusDriver {
         this.chain = chain;
         this.finality = finality;
         this.rules = rules;
-        this.checks = new BlockValidator(chain, finality, rules, step);
+        this.checks = new BlockValidator(chain, finality, rules, settings.slices(), step);
 
         this.peers = peers;
         this.activity = activity;
@@ -101,6 +101,7 @@ public final class ConsensusDriver {
                         missedSlots,
                         activity,
                         found.rebuiltFor(),
+                        settings.slices(),
                         step);
 
         this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);

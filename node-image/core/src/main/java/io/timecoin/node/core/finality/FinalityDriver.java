@@ -102,7 +102,8 @@ public final class FinalityDriver implements FinalityChain {
                         this,
                         chain.transactionRules(),
                         Optional.of(settings.local().signer()),
-                        stored);
+                        stored,
+                        settings.slices());
         this.requests = new CertificateFetcher(finality::isCertified);
     }
 
@@ -373,6 +374,8 @@ public final class FinalityDriver implements FinalityChain {
                 step.add(new Write.SaveEvidence(evidence));
                 step.add(new NodeReport.EvidenceFound(evidence));
             }
+            case FinalityEffect.LateConflict(Hash reported, Hash locked) ->
+                    step.add(new NodeReport.LockConflict(reported, locked));
             case FinalityEffect.Relay(Transaction transaction) ->
                     peers.relay(new TransactionBroadcast(transaction));
             case FinalityEffect.Show(Transaction transaction, var certificate) ->

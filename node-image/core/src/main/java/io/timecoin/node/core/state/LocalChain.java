@@ -47,7 +47,7 @@ import java.util.Optional;
 
 /** This node's view of the chain. It holds the head and the voter set, and builds, validates and commits blocks. */
 public final class LocalChain implements BlockSource, RecoveryChain {
-    /** Blocks kept in memory: the head and the one that its votes build on. A full block takes about 12 MB. */
+    /** Written blocks kept in memory: the head and the one that its votes build on. A full block takes about 12 MB. */
     private static final int CACHED_BLOCKS = 2;
 
     private final Genesis genesis;
@@ -58,7 +58,7 @@ public final class LocalChain implements BlockSource, RecoveryChain {
     private final BlockSource stored;
     private final RecoveryTracker recovery;
 
-    /** The stored UTXO set plus the changes of the current step, which are written when the step ends. */
+    /** The stored UTXO set plus the changes that are not written yet. */
     private final UtxoOverlay unspent;
 
     /** The highest blocks, newest first. They are served from here until the store has written them. */
@@ -105,12 +105,14 @@ public final class LocalChain implements BlockSource, RecoveryChain {
         long lowest = Math.max(0, head.height() - NodeStatus.Chain.RECENT + 1);
         for (long height = lowest; height <= head.height(); height++) {
             stored.block(height).ifPresent(this::cache);
+            evictBlocks();
         }
     }
 
-    /** Starts a new step. The changes of the previous step have been written. */
-    public void beginStep() {
+    /** Drops what was kept in memory only until the store had it. */
+    public void written() {
         unspent.clear();
+        evictBlocks();
     }
 
     /** Returns the voters of the next height. */
@@ -376,11 +378,14 @@ public final class LocalChain implements BlockSource, RecoveryChain {
         return membership.after(block, genesis.type(), genesis.admission());
     }
 
-    private void cache(CertifiedBlock certified) {
-        recent.addFirst(certified);
-        if (recent.size() > CACHED_BLOCKS) {
+    private void evictBlocks() {
+        while (recent.size() > CACHED_BLOCKS) {
             recent.removeLast();
         }
+    }
+
+    private void cache(CertifiedBlock certified) {
+        recent.addFirst(certified);
         certificates.addFirst(certified.certificate());
         if (certificates.size() > NodeStatus.Chain.RECENT) {
             certificates.removeLast();

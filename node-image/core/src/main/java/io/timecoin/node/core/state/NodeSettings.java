@@ -5,6 +5,7 @@ import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.sync.SyncSettings;
 import java.time.Duration;
 
@@ -21,7 +22,8 @@ public record NodeSettings(
         PeerSettings peers,
         Timeouts timeouts,
         SyncSettings sync,
-        RuleSettings rules) {
+        RuleSettings rules,
+        Slices slices) {
 
     public NodeSettings {
         timeouts = timeouts.atInterval(Duration.ofSeconds(genesis.blockIntervalSeconds()));

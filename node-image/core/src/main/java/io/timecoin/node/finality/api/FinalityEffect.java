@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.Finality;
 import java.time.Duration;
 import java.util.List;
 
@@ -50,6 +51,9 @@ public sealed interface FinalityEffect {
 
     /** Persist and report evidence that a masternode approved two transactions that spend the same output. */
     record FoundEvidence(Evidence evidence) implements FinalityEffect {}
+
+    /** Log that a reported payment, checked after the lock handover, spends an output that this node has locked for another. */
+    record LateConflict(Hash reported, Hash locked) implements FinalityEffect {}
 
     /** Send the transaction to all peers. */
     record Relay(Transaction transaction) implements FinalityEffect {}

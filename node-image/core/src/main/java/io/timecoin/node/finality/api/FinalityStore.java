@@ -7,7 +7,7 @@ import io.timecoin.node.crypto.Hash;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the stored locks, certificates and pending transactions. The latest writes may not be visible yet. */
+/** Reads the stored locks, certificates and pending transactions. */
 public interface FinalityStore {
     /** Returns this node's lock on an output. */
     Optional<OutputLock> lock(OutPoint outpoint);

@@ -11,7 +11,7 @@ import io.timecoin.node.crypto.PublicKey;
  * @param awaited the txid of the parent whose output is unknown, or {@link #UNCHECKED}
  */
 public record ReportedPayment(Transaction transaction, PublicKey reporter, Hash awaited) {
-    /** Marks a payment that the next takeover will check for the first time. No transaction has this id. */
+    /** Marks a payment that the next takeover will check. No transaction has this id. */
     public static final Hash UNCHECKED = Hash.ZERO;
 
     public Hash txid() {

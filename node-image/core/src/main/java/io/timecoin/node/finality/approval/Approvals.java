@@ -9,10 +9,10 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.handover.LockHandover;
-import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingState;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +36,7 @@ public final class Approvals {
     private final Hash chainId;
     private final Optional<Signer> own;
     private final Mempool pool;
-    private final Locks locks;
+    private final BufferedStore store;
     private final LockHandover handover;
     private final Step<FinalityEffect> step;
     private final Consumer<ApprovalBatch> signed;
@@ -52,7 +52,7 @@ public final class Approvals {
             Hash chainId,
             Optional<Signer> own,
             Mempool pool,
-            Locks locks,
+            BufferedStore store,
             LockHandover handover,
             Step<FinalityEffect> step,
             Consumer<ApprovalBatch> signed) {
@@ -60,7 +60,7 @@ public final class Approvals {
         this.chainId = chainId;
         this.own = own;
         this.pool = pool;
-        this.locks = locks;
+        this.store = store;
         this.handover = handover;
         this.step = step;
         this.signed = signed;
@@ -182,7 +182,7 @@ public final class Approvals {
 
     private boolean mayLock(PendingTransaction pending) {
         for (OutPoint spend : pending.transaction().spends()) {
-            Optional<OutputLock> lock = locks.find(spend);
+            Optional<OutputLock> lock = store.lock(spend);
             if (lock.isPresent() && !lock.get().txid().equals(pending.txid())) {
                 return false;
             }
@@ -193,16 +193,9 @@ public final class Approvals {
     private void lock(PendingTransaction pending) {
         if (!pending.isApproved()) {
             pending.approve();
-            for (OutPoint spend : pending.transaction().spends()) {
-                locks.add(spend, pending.txid(), lockedAt());
-            }
-            step.add(new FinalityEffect.Lock(pending.transaction(), lockedAt()));
+            store.saveLocks(pending.transaction());
         }
         pending.sent(step.now());
-    }
-
-    private long lockedAt() {
-        return step.now().getEpochSecond();
     }
 
     private void sign(List<Hash> txids) {

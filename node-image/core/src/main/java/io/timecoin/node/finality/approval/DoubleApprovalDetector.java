@@ -10,9 +10,9 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.evidence.Evidence.ApprovedSpend;
 import io.timecoin.node.finality.api.FinalityEffect;
-import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.util.List;
 import java.util.Optional;
@@ -26,20 +26,17 @@ import java.util.TreeSet;
 public final class DoubleApprovalDetector {
     private final Mempool pool;
     private final EarlyApprovals early;
-    private final Certificates certificates;
+    private final BufferedStore store;
     private final Step<FinalityEffect> step;
 
     /** Voters already reported in this set; the same transaction can arrive repeatedly. */
     private final Set<PublicKey> convicted = new TreeSet<>();
 
     public DoubleApprovalDetector(
-            Mempool pool,
-            EarlyApprovals early,
-            Certificates certificates,
-            Step<FinalityEffect> step) {
+            Mempool pool, EarlyApprovals early, BufferedStore store, Step<FinalityEffect> step) {
         this.pool = pool;
         this.early = early;
-        this.certificates = certificates;
+        this.store = store;
         this.step = step;
     }
 
@@ -50,7 +47,7 @@ public final class DoubleApprovalDetector {
             return;
         }
         for (PendingTransaction rival : pool.conflicts(txid, transaction.spends())) {
-            Optional<FinalityCertificate> certificate = certificates.find(rival.txid());
+            Optional<FinalityCertificate> certificate = store.certificate(rival.txid());
             for (ApprovalBatch.Entry entry : approvals) {
                 PublicKey voter = entry.batch().voter();
                 long set = entry.batch().set();

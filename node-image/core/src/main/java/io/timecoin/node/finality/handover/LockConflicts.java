@@ -5,7 +5,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.OutputLock;
-import io.timecoin.node.finality.mempool.Locks;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +23,7 @@ final class LockConflicts {
     private static final int MAX_TXIDS_PER_REQUEST = 64;
 
     private final LockedTransactions locked;
-    private final Locks locks;
+    private final BufferedStore store;
     private final Step<FinalityEffect> step;
     private final Consumer<Transaction> readmit;
 
@@ -32,11 +32,11 @@ final class LockConflicts {
 
     LockConflicts(
             LockedTransactions locked,
-            Locks locks,
+            BufferedStore store,
             Step<FinalityEffect> step,
             Consumer<Transaction> readmit) {
         this.locked = locked;
-        this.locks = locks;
+        this.store = store;
         this.step = step;
         this.readmit = readmit;
     }
@@ -61,6 +61,9 @@ final class LockConflicts {
                 transaction.spends().stream()
                         .flatMap(spend -> conflictingTxid(spend, txid).stream())
                         .toList();
+        if (isApproving) {
+            reportConflicts(transaction);
+        }
         boolean isFinal = locked.isFinal(txid);
         if (!isFinal
                 && (rivals.stream().anyMatch(locked::isFinal)
@@ -69,8 +72,8 @@ final class LockConflicts {
         }
         if (isApproving && !isFree(transaction)) {
             transaction.spends().stream()
-                    .filter(spend -> locks.find(spend).isEmpty())
-                    .forEach(this::contest);
+                    .filter(spend -> store.lock(spend).isEmpty())
+                    .forEach(store::contest);
             return false;
         }
         List<OutPoint> disputed =
@@ -81,7 +84,7 @@ final class LockConflicts {
                                                 || conflictingTxid(spend, txid).isPresent()))
                         .toList();
         lock(transaction);
-        disputed.forEach(this::contest);
+        disputed.forEach(store::contest);
         if (disputed.isEmpty()) {
             readmit.accept(transaction);
         } else {
@@ -117,8 +120,17 @@ final class LockConflicts {
         return open;
     }
 
+    /** This node may have approved the rival in the current set, although an earlier set may have made the payment final. */
+    private void reportConflicts(Transaction reported) {
+        reported.spends().stream()
+                .flatMap(spend -> otherHolder(spend, reported.txid()).stream())
+                .distinct()
+                .forEach(
+                        rival -> step.add(new FinalityEffect.LateConflict(reported.txid(), rival)));
+    }
+
     private boolean isContested(OutPoint spend) {
-        return locks.find(spend).filter(lock -> lock.isContested(spend)).isPresent();
+        return store.lock(spend).filter(lock -> lock.isContested(spend)).isPresent();
     }
 
     /** Whether none of its inputs is locked for another transaction. */
@@ -133,7 +145,7 @@ final class LockConflicts {
     }
 
     private Optional<Hash> otherHolder(OutPoint spend, Hash txid) {
-        return locks.find(spend)
+        return store.lock(spend)
                 .filter(lock -> !lock.txid().equals(txid) && !lock.isContested(spend))
                 .map(OutputLock::txid);
     }
@@ -143,18 +155,9 @@ final class LockConflicts {
         boolean holdsAll =
                 transaction.spends().stream()
                         .allMatch(spend ->
-                                locks.find(spend).map(OutputLock::txid).equals(Optional.of(txid)));
+                                store.lock(spend).map(OutputLock::txid).equals(Optional.of(txid)));
         if (!holdsAll || locked.find(txid).isEmpty()) {
-            long now = step.now().getEpochSecond();
-            transaction.spends().forEach(spend -> locks.add(spend, txid, now));
             locked.add(transaction);
-            step.add(new FinalityEffect.Lock(transaction, now));
         }
-    }
-
-    private void contest(OutPoint outpoint) {
-        long now = step.now().getEpochSecond();
-        locks.contest(outpoint, now);
-        step.add(new FinalityEffect.Contest(outpoint, now));
     }
 }

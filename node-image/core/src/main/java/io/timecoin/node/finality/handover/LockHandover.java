@@ -11,11 +11,11 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
-import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
-import io.timecoin.node.finality.mempool.Locks;
+import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,15 +50,15 @@ public final class LockHandover {
     private final FinalityChain chain;
     private final TransactionRules rules;
     private final Optional<Signer> own;
-    private final FinalityStore stored;
+    private final BufferedStore store;
     private final LockedTransactions locked;
+    private final Slices slices;
     private final Step<FinalityEffect> step;
     private final Reporters reporters;
     private final ReceivedReports reports;
     private final ReportedPayments reported;
     private final LockConflicts conflicts;
     private final Takeover takeover;
-    private long adopted;
 
     /** The ended set whose takeover is running. */
     private OptionalLong takingOver = OptionalLong.empty();
@@ -71,28 +71,28 @@ public final class LockHandover {
             FinalityChain chain,
             TransactionRules rules,
             Optional<Signer> own,
-            FinalityStore stored,
+            BufferedStore store,
             LockedTransactions locked,
-            Locks locks,
+            Slices slices,
             Step<FinalityEffect> step,
             Consumer<Transaction> readmit) {
         this.chain = chain;
         this.rules = rules;
         this.own = own;
-        this.stored = stored;
+        this.store = store;
         this.locked = locked;
+        this.slices = slices;
         this.step = step;
         this.reporters = new Reporters(chain);
         this.reports = new ReceivedReports(chain);
-        this.reported = new ReportedPayments(stored, step);
-        this.conflicts = new LockConflicts(locked, locks, step, readmit);
+        this.reported = new ReportedPayments(store);
+        this.conflicts = new LockConflicts(locked, store, step, readmit);
         this.takeover = new Takeover(chain, rules, locked, reported, conflicts);
-        this.adopted = stored.adopted();
     }
 
     /** Whether this node has taken over the locks of all earlier sets. */
     public boolean isComplete() {
-        return adopted == chain.set();
+        return adopted() == chain.set();
     }
 
     /** Whether the handover is complete and no reported payment is due for its check. */
@@ -102,7 +102,7 @@ public final class LockHandover {
 
     /** Returns the latest set for which this node has taken over the locks of all earlier sets. */
     public long adopted() {
-        return adopted;
+        return store.adopted();
     }
 
     /** Lazily returns this node's locked transactions that no block has decided, sorted by txid. */
@@ -125,8 +125,12 @@ public final class LockHandover {
 
     /** Restores the state from the store. */
     public void start() {
-        stored.pending().forEach(conflicts::restore);
+        store.pending().forEach(conflicts::restore);
         reported.load(takeover::restore);
+        if (isComplete()) {
+            // Release 1.2.0 could complete a takeover without them.
+            takeover.checkReported();
+        }
         reportedExpireAt = step.now().plus(REPORTED_RETENTION);
         tick();
     }
@@ -159,7 +163,7 @@ public final class LockHandover {
 
     /** Handles a change of the voter set: reports this node's locks and requests the other voters' reports. */
     public void setChanged() {
-        reports.pruneBefore(adopted);
+        reports.pruneBefore(adopted());
         report();
         tryTakeover();
         requestMissing();
@@ -178,18 +182,16 @@ public final class LockHandover {
     /** Arms {@link FinalityTimer#TAKEOVER} if there is work for it; called at the end of each step. */
     public void arm() {
         boolean hasWork = takingOver.isPresent() || !takeover.isIdle();
-        if (!armed && (hasWork || reported.hasUnwritten() || locked.hasUnwritten())) {
+        if (!armed && hasWork) {
             armed = true;
             step.add(new FinalityEffect.Arm(FinalityTimer.TAKEOVER, Duration.ZERO));
         }
     }
 
-    /** Runs the next slice. Timers fire only after earlier effects are written; no other timer writes here. */
+    /** Runs the next slice. */
     public void onTimer() {
         armed = false;
-        reported.onWritten();
-        locked.onWritten();
-        run(Takeover.SLICE_BYTES);
+        run(slices.takeoverBytes());
     }
 
     /** Returns the parts of this node's report for an ended set; empty if it cannot report. */
@@ -197,7 +199,7 @@ public final class LockHandover {
         // A truncated report would count as complete, and might lack a final payment.
         return reportsOn(set) && locked.txids().size() <= MAX_REPORTED
                 ? LockReport.sign(
-                        rules.chainId(), set, locked.txids(), set < adopted, own.orElseThrow())
+                        rules.chainId(), set, locked.txids(), set < adopted(), own.orElseThrow())
                 : List.of();
     }
 
@@ -208,7 +210,7 @@ public final class LockHandover {
 
     /** Handles a part of a report whose signature has been verified. */
     public void received(LockReport part) {
-        if (part.set() < adopted || part.set() > chain.set()) {
+        if (part.set() < adopted() || part.set() > chain.set()) {
             return;
         }
         ReceivedReport report = reports.add(part, txid -> holds(txid, part.voter()));
@@ -248,7 +250,7 @@ public final class LockHandover {
      * sets. It runs in one step, because the event is not repeated after a restart.
      */
     public void recovered(FinalityEvent.Recovered stated) {
-        if (own.isEmpty() || stated.set() <= adopted || stated.set() > chain.set()) {
+        if (own.isEmpty() || stated.set() <= adopted() || stated.set() > chain.set()) {
             return;
         }
         stated.certificates().forEach(locked::storeOldCertificate);
@@ -270,7 +272,7 @@ public final class LockHandover {
      * ignored, because a former voter may have sold its key.
      */
     public void onCertificate(FinalityCertificate certificate, Optional<Transaction> transaction) {
-        boolean isOld = certificate.set() < Math.min(adopted, chain.set() - 1);
+        boolean isOld = certificate.set() < Math.min(adopted(), chain.set() - 1);
         if (!isOld || transaction.filter(conflicts::isContested).isPresent()) {
             locked.storeOldCertificate(certificate);
             transaction.ifPresent(conflicts::onCertificate);
@@ -278,30 +280,30 @@ public final class LockHandover {
     }
 
     private boolean reportsOn(long set) {
-        return set <= adopted
+        return set <= adopted()
                 && set < chain.set()
                 && chain.mayApprove()
                 && own.map(Signer::publicKey)
                         .filter(key ->
                                 reporters.votedIn(set, key)
-                                        || (set < adopted && reporters.mayForwardLocks(set, key)))
+                                        || (set < adopted() && reporters.mayForwardLocks(set, key)))
                         .isPresent();
     }
 
     private void report() {
-        reportOf(adopted).forEach(part -> step.add(new FinalityEffect.Report(part)));
+        reportOf(adopted()).forEach(part -> step.add(new FinalityEffect.Report(part)));
     }
 
     private void requestMissing() {
         long last = chain.set() - 1;
-        if (adopted > last
+        if (adopted() > last
                 || own.isEmpty()
-                || !reporters.votedSince(adopted, own.get().publicKey())) {
+                || !reporters.votedSince(adopted(), own.get().publicKey())) {
             return;
         }
         step.add(new FinalityEffect.AskReports(last));
-        if (adopted < last) {
-            step.add(new FinalityEffect.AskReports(adopted));
+        if (adopted() < last) {
+            step.add(new FinalityEffect.AskReports(adopted()));
         }
         reports.all().forEach(report -> request(report).ifPresent(step::add));
     }
@@ -338,7 +340,7 @@ public final class LockHandover {
     /** Starts the takeover of the latest set that has enough complete reports. */
     private void tryTakeover() {
         for (long set = chain.set() - 1;
-                set >= adopted && takingOver.isEmpty() && chain.setOf(set).isPresent();
+                set >= adopted() && takingOver.isEmpty() && chain.setOf(set).isPresent();
                 set--) {
             List<PublicKey> complete = reportersOf(set, ReceivedReport::isComplete);
             List<PublicKey> handingOn =
@@ -370,11 +372,10 @@ public final class LockHandover {
     private void run(long bytes) {
         takeover.run(bytes, isComplete());
         if (takingOver.isPresent() && takeover.isIdle()) {
-            adopted = takingOver.getAsLong() + 1;
+            store.adopt(takingOver.getAsLong() + 1);
             takingOver = OptionalLong.empty();
             reportedExpireAt = step.now().plus(REPORTED_RETENTION);
-            step.add(new FinalityEffect.Adopted(adopted));
-            reports.pruneBefore(adopted);
+            reports.pruneBefore(adopted());
             report();
             tryTakeover();
         }

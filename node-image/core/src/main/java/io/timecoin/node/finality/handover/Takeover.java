@@ -26,10 +26,7 @@ import java.util.TreeMap;
  * block that the reporter had and this node lacks.
  */
 final class Takeover {
-    /** Serialized bytes of payments per slice. */
-    static final long SLICE_BYTES = 250_000;
-
-    /** Minimum cost of a step, counted against {@link #SLICE_BYTES}. */
+    /** Minimum cost of a step, counted against the bytes of a slice. */
     private static final long STEP_BYTES = 250;
 
     private final FinalityChain chain;
@@ -61,6 +58,11 @@ final class Takeover {
     void begin() {
         ownLocks.clear();
         ownLocks.addAll(locked.txids());
+        checkReported();
+    }
+
+    /** Queues the reported payments that wait for no parent. */
+    void checkReported() {
         onOutputsCreated(ReportedPayment.UNCHECKED);
     }
 
@@ -136,8 +138,17 @@ final class Takeover {
             unknownParent
                     .filter(parent -> !parent.equals(payment.awaited()))
                     .ifPresent(parent -> reported.add(payment.awaiting(parent)));
-        } else if (isValid(transaction, inputs) && conflicts.take(transaction, isApproving)) {
-            onOutputsCreated(transaction.txid());
+        } else if (isValid(transaction, inputs)) {
+            take(payment, isApproving);
+        }
+    }
+
+    private void take(ReportedPayment valid, boolean isApproving) {
+        if (conflicts.take(valid.transaction(), isApproving)) {
+            onOutputsCreated(valid.txid());
+        } else if (isApproving) {
+            // A report about the current set may already count on it.
+            reported.add(valid.awaiting(ReportedPayment.UNCHECKED));
         }
     }
 

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.store.BufferedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +17,12 @@ public final class SpendableOutputs {
 
     private final FinalityChain chain;
     private final Mempool pool;
-    private final Locks locks;
+    private final BufferedStore store;
 
-    public SpendableOutputs(FinalityChain chain, Mempool pool, Locks locks) {
+    public SpendableOutputs(FinalityChain chain, Mempool pool, BufferedStore store) {
         this.chain = chain;
         this.pool = pool;
-        this.locks = locks;
+        this.store = store;
     }
 
     public Optional<Utxo> available(OutPoint outpoint) {
@@ -73,7 +74,7 @@ public final class SpendableOutputs {
 
     /** Returns unspent, or locked if a dropped transaction holds the lock; only that one may be resubmitted. */
     public UtxoState stateOfUnspent(OutPoint outpoint) {
-        return locks.find(outpoint)
+        return store.lock(outpoint)
                 .<UtxoState>map(lock -> new UtxoState.Locked(lock.txid(), lock.lockedAt()))
                 .orElseGet(UtxoState.Unspent::new);
     }

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.KnownPayments.PartialSum;
 import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.step.Slices;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -19,9 +20,6 @@ import java.util.Optional;
  * contains most groups whole. A txid determines its payment's changes, so a sum never becomes stale.
  */
 public final class UtxoSums {
-    /** The changes that complete a group. It is small, because a group that spans two blocks is summed twice. */
-    public static final int GROUP_CHANGES = 32;
-
     /** Payments that share a sum. Only they refer to it, so it is freed with the last of them. */
     static final class Group {
         private final int payments;
@@ -35,12 +33,14 @@ public final class UtxoSums {
 
     private final Mempool pool;
     private final SpendableOutputs outputs;
+    private final Slices slices;
     private final List<PendingTransaction> ungrouped = new ArrayList<>();
     private final List<UtxoChange> changes = new ArrayList<>();
 
-    public UtxoSums(Mempool pool, SpendableOutputs outputs) {
+    public UtxoSums(Mempool pool, SpendableOutputs outputs, Slices slices) {
         this.pool = pool;
         this.outputs = outputs;
+        this.slices = slices;
     }
 
     /** Adds a payment that has just been certified, unless an earlier voter set had certified it too. */
@@ -53,7 +53,7 @@ public final class UtxoSums {
                     ungrouped.add(certified);
                     changes.addAll(own);
                 });
-        if (changes.size() >= GROUP_CHANGES) {
+        if (changes.size() >= slices.summedChanges()) {
             Group group = new Group(ungrouped.size(), UtxoAccumulator.EMPTY.apply(changes));
             ungrouped.forEach(member -> member.join(group));
             ungrouped.clear();

@@ -14,6 +14,7 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
@@ -33,7 +34,10 @@ class CompactProposalBufferTest {
     private List<Hash> fetched = List.of();
     private final CompactProposalBuffer proposals =
             new CompactProposalBuffer(
-                    txid -> Optional.ofNullable(mempool.get(txid)), txids -> fetched = txids, step);
+                    txid -> Optional.ofNullable(mempool.get(txid)),
+                    txids -> fetched = txids,
+                    Slices.DEFAULT,
+                    step);
     private final Transaction held = transaction(1);
     private final Transaction lacked = transaction(2);
 
@@ -55,7 +59,7 @@ class CompactProposalBufferTest {
     @Test
     void aLargeProposalIsRebuiltInALaterStep() {
         BlockProposal whole =
-                proposal(Collections.nCopies(BlockValidator.MIN_DEFERRED_TRANSACTIONS, held));
+                proposal(Collections.nCopies(Slices.DEFAULT.deferredTransactions(), held));
         hold(held);
         proposals.add(LEADER, CompactProposal.of(whole));
 

@@ -3,7 +3,7 @@ package io.timecoin.node.app.command;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
-import io.timecoin.node.app.runtime.LoopClock;
+import io.timecoin.node.app.runtime.SystemClock;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.backup.Archive;
@@ -91,7 +91,7 @@ public abstract class DataCommand implements Callable<Integer> {
         /** A node that joined by genesis hash lost the genesis with its data, so it is fetched first. */
         @Override
         NodeSetup setUp(NodeConfig config) throws Exception {
-            GenesisBootstrap.ensure(config, LoopClock.system());
+            GenesisBootstrap.ensure(config, new SystemClock());
             return super.setUp(config);
         }
 

@@ -5,9 +5,9 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
-import io.timecoin.node.app.runtime.LoopClock;
 import io.timecoin.node.app.runtime.NodeRunner;
 import io.timecoin.node.app.runtime.StartupLog;
+import io.timecoin.node.app.runtime.SystemClock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -56,7 +56,7 @@ public final class RunCommand implements Callable<Integer> {
         NodeSetup setup = NodeSetup.read(config);
         CountDownLatch closed = new CountDownLatch(1);
         try {
-            NodeRunner node = NodeRunner.start(setup, LoopClock.system());
+            NodeRunner node = NodeRunner.start(setup, new SystemClock());
             new StopNowMarker(config.dataDir()).delete();
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> stop(node, setup, closed), "stop"));
@@ -72,7 +72,7 @@ public final class RunCommand implements Callable<Integer> {
         Thread stop = new Thread(() -> Runtime.getRuntime().halt(NodeExitCode.STOPPED), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
-            GenesisBootstrap.ensure(config, LoopClock.system());
+            GenesisBootstrap.ensure(config, new SystemClock());
         } finally {
             Runtime.getRuntime().removeShutdownHook(stop);
         }

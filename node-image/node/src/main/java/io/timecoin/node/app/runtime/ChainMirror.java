@@ -37,7 +37,7 @@ public record ChainMirror(NodeSetup setup) {
                         ? KeyFile.readUnprotected(config.keyFile())
                         : KeyFile.generate(config.keyFile());
         SetupFiles files = SetupFiles.read(config, key);
-        GenesisBootstrap.ensure(config, files, LoopClock.system());
+        GenesisBootstrap.ensure(config, files, new SystemClock());
         return new ChainMirror(NodeSetup.of(config, files, NodeRole.MIRROR));
     }
 
@@ -69,7 +69,7 @@ public record ChainMirror(NodeSetup setup) {
 
     /** Runs the node, and returns its last status. */
     private NodeStatus run(Duration patience) throws IOException, InterruptedException {
-        try (Node node = Node.start(setup, LoopClock.system());
+        try (Node node = Node.start(setup, new SystemClock());
                 ExecutorService watcher = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<NodeStatus> last = watcher.submit(() -> watch(node, patience));
             try {

@@ -10,6 +10,9 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.log.NodeLog;
+import io.timecoin.node.loop.EventLoop;
+import io.timecoin.node.loop.LoopClock;
+import io.timecoin.node.loop.TickLimits;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.rpc.RpcServer;
@@ -82,15 +85,15 @@ public final class GenesisBootstrap {
             gateway.configurePeers(files.peers(), files.peersFile(), new FileWatcher(open));
             NodeLog log = new NodeLog(clock::now);
             new EventLoop(
-                            search::step,
-                            _ -> {},
+                            search,
                             _ -> {},
                             acts -> {
                                 gateway.perform(acts);
                                 acts.forEach(act -> report(act, log));
                             },
                             gateway.inbox(),
-                            clock)
+                            clock,
+                            TickLimits.DEFAULT)
                     .run();
             return search.found().orElseThrow();
         }

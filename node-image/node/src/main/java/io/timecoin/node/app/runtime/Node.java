@@ -9,13 +9,15 @@ import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.core.NodeCore;
-import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
-import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.log.NodeLog;
+import io.timecoin.node.loop.EventLoop;
+import io.timecoin.node.loop.Inbox;
+import io.timecoin.node.loop.LoopClock;
+import io.timecoin.node.loop.TickLimits;
 import io.timecoin.node.metrics.NodeMetrics;
 import io.timecoin.node.metrics.ProcessMetrics;
 import io.timecoin.node.metrics.RuntimeMetrics;
@@ -35,6 +37,7 @@ import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Slices;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.store.error.StoreException;
@@ -136,8 +139,7 @@ public final class Node implements AutoCloseable {
         metrics.setRebuildHeight(store.rebuiltFor());
         EventLoop loop =
                 new EventLoop(
-                        timed.timeSteps(core(core, metrics)),
-                        core::prefetch,
+                        timed.measure(core, metrics),
                         timed.timeWrites(store::write),
                         new ActionPerformer(
                                 gateway,
@@ -162,7 +164,8 @@ public final class Node implements AutoCloseable {
                                                                 setup.genesis()
                                                                         .blockIntervalSeconds())))),
                         gateway.inbox(),
-                        clock);
+                        clock,
+                        TickLimits.DEFAULT);
 
         store.finalVersion()
                 .map(version -> new NodeEvent.RolloutKnown(version.equals(config.version())))
@@ -213,23 +216,6 @@ public final class Node implements AutoCloseable {
                 setup.recoveries()::reload,
                 ids -> inbox.add(new NodeEvent.RecoveriesAccepted(ids)));
         watcher.poll("rpc-credentials", setup.rpcCredentials()::reload);
-    }
-
-    private static EventLoop.StateMachine core(NodeCore core, NodeMetrics metrics) {
-        return (event, now) -> {
-            List<NodeEffect> effects = core.step(event, now);
-            metrics.update(core.finality().size());
-            metrics.setMissedSlots(core.missedSlots());
-            if (beginsHeartbeat(event)) {
-                metrics.update(core.status(now));
-            }
-            return effects;
-        };
-    }
-
-    private static boolean beginsHeartbeat(NodeEvent event) {
-        return event instanceof NodeEvent.Started
-                || event instanceof NodeEvent.TimerFired(NodeTimer.HeartbeatDue());
     }
 
     private static RpcSettings rpcSettings(NodeSetup setup, BearerToken cookie) {
@@ -294,7 +280,8 @@ public final class Node implements AutoCloseable {
                         .withTrusted(config.trusted())
                         .withRecoveries(setup.recoveries().current())
                         .withKeptBlocks(config.keepBlocks().orElse(Long.MAX_VALUE)),
-                RuleSettings.agreeingAfter(config.newRulesAfter()));
+                RuleSettings.agreeingAfter(config.newRulesAfter()),
+                Slices.DEFAULT);
     }
 
     /** Returns the listen address as one that peers can dial, unless it is the wildcard address. */

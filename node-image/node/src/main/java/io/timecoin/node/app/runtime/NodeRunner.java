@@ -1,6 +1,8 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.loop.EventLoop;
+import io.timecoin.node.loop.LoopClock;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -5,6 +5,7 @@ import io.timecoin.node.app.config.PeersFile;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.loop.Inbox;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.net.PeerNetwork;
 import io.timecoin.node.net.PeerNetworkListener;
@@ -34,7 +35,7 @@ final class PeerGateway implements PeerNetworkListener {
 
     PeerGateway(NetworkSettings settings, Encryption encryption) {
         network = new PeerNetwork(settings, new MessageCodec(), this);
-        inbox = new Inbox(network::pauseReading, network::resumeReading);
+        inbox = new Inbox(new SystemClock(), network::pauseReading, network::resumeReading);
         if (encryption != Encryption.OFF) {
             network.prepareEncryption();
         }

@@ -120,7 +120,7 @@ class NodeTest {
                 String address = "127.0.0.1:" + taken.getLocalPort();
                 NodeSetup colliding = node.setup(Map.of(setting, address));
 
-                assertThatThrownBy(() -> Node.start(colliding, LoopClock.system()))
+                assertThatThrownBy(() -> Node.start(colliding, new SystemClock()))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining(Integer.toString(taken.getLocalPort()))
                         .hasMessageContaining("Stop the program that holds the port");

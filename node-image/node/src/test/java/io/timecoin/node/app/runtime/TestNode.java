@@ -234,7 +234,7 @@ public final class TestNode {
     /** Reads the configuration; {@code flags} override the file. */
     public NodeSetup setup(Map<String, String> flags) throws Exception {
         NodeConfig config = ConfigReader.read(configFile(), Map.of(), flags);
-        GenesisBootstrap.ensure(config, LoopClock.system());
+        GenesisBootstrap.ensure(config, new SystemClock());
         return NodeSetup.read(config);
     }
 
@@ -244,7 +244,7 @@ public final class TestNode {
 
     /** Starts the node; {@code flags} override the configuration file. */
     public void start(Map<String, String> flags) throws Exception {
-        NodeRunner node = NodeRunner.start(setup(flags), LoopClock.system());
+        NodeRunner node = NodeRunner.start(setup(flags), new SystemClock());
         running = Optional.of(node);
         owner =
                 Thread.ofPlatform()

@@ -1,4 +1,4 @@
-package io.timecoin.node.app.runtime;
+package io.timecoin.node.loop;
 
 import io.timecoin.node.core.event.NodeEvent;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Queues events and queries for the event loop. Backpressure bounds it: socket reads pause between a high and a low
  * watermark, and each query blocks its caller.
  */
-final class Inbox {
+public final class Inbox {
     /** Queue size at which socket reads pause: about half a second of work. */
     static final int PAUSE_AT = 4_096;
 
@@ -44,6 +44,7 @@ final class Inbox {
     private record Queued(Entry entry, long sinceNanos) {}
 
     private final BlockingQueue<Queued> queue = new LinkedBlockingQueue<>();
+    private final LoopClock clock;
     private final Runnable pause;
     private final Runnable resume;
     private boolean paused;
@@ -52,18 +53,19 @@ final class Inbox {
     private int seenAhead;
 
     /** Both callbacks run under a lock and must not block. */
-    Inbox(Runnable pause, Runnable resume) {
+    public Inbox(LoopClock clock, Runnable pause, Runnable resume) {
+        this.clock = clock;
         this.pause = pause;
         this.resume = resume;
     }
 
     /** Never blocks: data already read from a socket is always accepted. */
-    void add(NodeEvent event) {
+    public void add(NodeEvent event) {
         add(event, () -> {});
     }
 
     /** Never blocks; the event loop runs the callback after it has processed the event. */
-    void add(NodeEvent event, Runnable handled) {
+    public void add(NodeEvent event, Runnable handled) {
         add(new Entry.Event(event, handled));
     }
 
@@ -73,20 +75,20 @@ final class Inbox {
     }
 
     private void add(Entry entry) {
-        queue.add(new Queued(entry, System.nanoTime()));
+        queue.add(new Queued(entry, clock.nanoTime()));
         if (queue.size() >= PAUSE_AT) {
             updateBackpressure();
         }
     }
 
-    int size() {
+    public int size() {
         return queue.size();
     }
 
     /** Returns how long the oldest entry has waited. It keeps growing while the event loop is stuck. */
-    Duration delay() {
+    public Duration delay() {
         Queued oldest = queue.peek();
-        return Duration.ofNanos(oldest == null ? 0 : System.nanoTime() - oldest.sinceNanos());
+        return Duration.ofNanos(oldest == null ? 0 : clock.nanoTime() - oldest.sinceNanos());
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.timecoin.node.app.runtime;
+package io.timecoin.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,15 +69,27 @@ class EventLoopTest {
     private final List<NodeEvent> prefetched = new CopyOnWriteArrayList<>();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private Function<NodeEvent, List<NodeEffect>> machine = event -> List.of();
-    private final Inbox inbox = new Inbox(() -> {}, () -> {});
+    private Runnable onWritten = () -> {};
+    private final StateMachine stub =
+            new StateMachine() {
+                @Override
+                public List<NodeEffect> step(NodeEvent event, Instant now) {
+                    return machine.apply(event);
+                }
+
+                @Override
+                public void written() {
+                    onWritten.run();
+                }
+
+                @Override
+                public void prefetch(List<NodeEvent> upcoming) {
+                    prefetched.addAll(upcoming);
+                }
+            };
+    private final Inbox inbox = new Inbox(clock, () -> {}, () -> {});
     private final EventLoop loop =
-            new EventLoop(
-                    (event, now) -> machine.apply(event),
-                    prefetched::addAll,
-                    done::add,
-                    done::addAll,
-                    inbox,
-                    clock);
+            new EventLoop(stub, done::add, done::addAll, inbox, clock, TickLimits.DEFAULT);
     private final Thread owner =
             Thread.ofPlatform()
                     .uncaughtExceptionHandler((_, e) -> failure.set(e))
@@ -165,7 +177,7 @@ class EventLoopTest {
         CountDownLatch bothWait = new CountDownLatch(1);
         start(event -> {
             if (event instanceof NodeEvent.Peers) {
-                nanos.addAndGet(EventLoop.MAX_TICK_TIME.toNanos());
+                nanos.addAndGet(TickLimits.DEFAULT.time().toNanos());
                 return List.of(persist(event), DIAL);
             }
             await(bothWait);
@@ -191,7 +203,7 @@ class EventLoopTest {
                 return List.of(new NodeEffect.Arm(new NodeTimer.ValidationDue(), Duration.ZERO));
             }
             if (event instanceof NodeEvent.TimerFired) {
-                nanos.addAndGet(EventLoop.MAX_TICK_TIME.toNanos());
+                nanos.addAndGet(TickLimits.DEFAULT.time().toNanos());
                 return List.of();
             }
             return List.of(persist(event));
@@ -370,19 +382,44 @@ class EventLoopTest {
 
     @Test
     void afterAFailedWriteNothingLeaves() throws Exception {
+        machine = _ -> List.of(DIAL, persist("votes"));
+        onWritten = () -> done.add("written");
         EventLoop failing =
                 new EventLoop(
-                        (event, now) -> List.of(DIAL, persist("votes")),
-                        _ -> {},
+                        stub,
                         batch -> {
                             throw new IllegalStateException("disk full");
                         },
                         done::addAll,
                         inbox,
-                        LoopClock.system());
+                        clock,
+                        TickLimits.DEFAULT);
 
         assertThatThrownBy(failing::run).hasMessage("disk full");
         assertThat(done).isEmpty();
         owner.start();
+    }
+
+    @Test
+    void theStateMachineLearnsOfAWriteOnlyAfterItIsOnDisk() throws Exception {
+        NodeTimer quick = new NodeTimer.Finality(FinalityTimer.TAKEOVER);
+        onWritten = () -> done.add("written");
+        inbox.add(closed(1));
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Peers _ ->
+                            List.of(persist("payment"), new NodeEffect.Arm(quick, Duration.ZERO));
+                    case NodeEvent.TimerFired(NodeTimer timer) -> {
+                        done.add(timer);
+                        yield List.of();
+                    }
+                    default -> List.of();
+                });
+
+        awaitDone(4);
+        loop.stop();
+        owner.join(PATIENCE);
+
+        assertThat(done).startsWith("written", quick, List.of(persist("payment")), "written");
     }
 }

@@ -1,4 +1,4 @@
-package io.timecoin.node.app.runtime;
+package io.timecoin.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

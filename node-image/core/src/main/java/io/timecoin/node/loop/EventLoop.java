@@ -1,15 +1,15 @@
-package io.timecoin.node.app.runtime;
+package io.timecoin.node.loop;
 
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.event.Write;
-import io.timecoin.node.store.error.StoreException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -19,38 +19,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the node's state machine on the single thread that calls {@link #run}. Other threads queue events and queries
- * in the inbox. Each tick handles queued entries and due timers, writes their effects in one synced batch, and only then sends.
+ * Drives the node's state machine on a single thread. Other threads queue events and queries in the inbox. Each tick handles queued entries
+ * and due timers, writes their effects in one synced batch, and only then sends.
+ *
+ * <p>A process calls {@link #run}. The simulator, which cannot block, calls {@link #start} and then {@link #tick()} whenever there is work.
  */
-final class EventLoop {
-    /** Maximum entries per tick: one disk write covers many events, yet none waits long for it. */
-    static final int MAX_TICK_EVENTS = 256;
-
-    /** A tick takes no further entry after this time on entries, because its messages, votes included, wait for its end. */
-    static final Duration MAX_TICK_TIME = Duration.ofMillis(50);
-
+public final class EventLoop {
     /** Longest wait of an idle loop; nothing depends on this wake-up. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private final Timers<NodeTimer> timers = new Timers<>();
     private final StateMachine machine;
-    private final Consumer<List<NodeEvent>> prefetch;
     private final Consumer<List<Write>> store;
     private final Consumer<List<NodeAction>> acts;
     private final Inbox inbox;
     private final LoopClock clock;
+    private final TickLimits limits;
     private volatile boolean stopping;
     private ExitReason ending = ExitReason.STOPPED;
 
-    /** The state machine that the loop drives: {@code NodeCore::step}, or a stub in tests. */
-    @FunctionalInterface
-    interface StateMachine {
-        /** Handles one event and returns its effects in order. */
-        List<NodeEffect> step(NodeEvent event, Instant now);
-    }
-
-    /** The reason that {@link #run} returned. */
-    enum ExitReason {
+    /** The reason that the loop has ended. */
+    public enum ExitReason {
         /** A stop was requested. */
         STOPPED,
         /** The state derived from the blocks must be rebuilt, which happens when the store is next opened. */
@@ -58,23 +47,22 @@ final class EventLoop {
     }
 
     /**
-     * @param prefetch receives queued events before the state machine handles them
      * @param store writes a batch and returns once it is on disk
      * @param acts performs the externally visible effects of a tick, together and in order
      */
-    EventLoop(
+    public EventLoop(
             StateMachine machine,
-            Consumer<List<NodeEvent>> prefetch,
             Consumer<List<Write>> store,
             Consumer<List<NodeAction>> acts,
             Inbox inbox,
-            LoopClock clock) {
+            LoopClock clock,
+            TickLimits limits) {
         this.machine = machine;
-        this.prefetch = prefetch;
         this.store = store;
         this.acts = acts;
         this.inbox = inbox;
         this.clock = clock;
+        this.limits = limits;
     }
 
     /**
@@ -83,7 +71,7 @@ final class EventLoop {
      *
      * @throws TimeoutException if the loop did not run the query in time, or has stopped
      */
-    <T> T query(Supplier<T> question, Duration atMost)
+    public <T> T query(Supplier<T> question, Duration atMost)
             throws InterruptedException, TimeoutException {
         FutureTask<T> task = new FutureTask<>(question::get);
         inbox.add(task);
@@ -101,12 +89,12 @@ final class EventLoop {
      *
      * @param grace the time after which the loop ends regardless
      */
-    void requestShutdown(Duration grace) {
+    public void requestShutdown(Duration grace) {
         inbox.add(new NodeEvent.ShutdownRequested(grace));
     }
 
     /** Ends {@link #run} after the current tick. Queued events are dropped; peers resend them. */
-    void stop() {
+    public void stop() {
         stopping = true;
         // Wakes an idle loop.
         inbox.add(new FutureTask<>(() -> {}, true));
@@ -114,19 +102,36 @@ final class EventLoop {
 
     /**
      * Runs the loop on the calling thread, which then owns the state machine, until {@link #stop} is called or the
-     * state must be rebuilt.
-     *
-     * @throws StoreException if a batch cannot be written; no message that depends on it was sent
+     * state must be rebuilt. If the store fails, its exception ends the loop, and no message that depends on the batch was sent.
      */
-    ExitReason run() throws InterruptedException {
-        List<NodeEffect> effects = new ArrayList<>();
-        step(new NodeEvent.Started(), effects);
-        perform(effects);
+    public ExitReason run() throws InterruptedException {
+        start();
         while (!stopping) {
-            long untilTimer = timers.nanosToNext(clock.nanoTime()).orElse(IDLE.toNanos());
-            tick(inbox.poll(untilTimer));
+            tick(inbox.poll(nanosToNextTimer().orElse(IDLE.toNanos())));
         }
         return ending;
+    }
+
+    /** Starts the state machine. Call it once, before the first tick. */
+    public void start() {
+        List<NodeEffect> effects = new ArrayList<>();
+        step(new NodeEvent.Started(), effects);
+        flush(effects);
+    }
+
+    /** Returns the nanoseconds until the next timer is due, at least zero; empty if none is armed. */
+    public OptionalLong nanosToNextTimer() {
+        return timers.nanosToNext(clock.nanoTime());
+    }
+
+    /** Returns why the loop has ended; empty while it needs further ticks. */
+    public Optional<ExitReason> exitReason() {
+        return stopping ? Optional.of(ending) : Optional.empty();
+    }
+
+    /** Handles the entries that are queued and the timers that are due, without waiting for any. */
+    public void tick() {
+        tick(inbox.poll());
     }
 
     /** @param first null if a timer became due before any entry arrived */
@@ -134,7 +139,7 @@ final class EventLoop {
         List<NodeEffect> effects = new ArrayList<>();
         List<FutureTask<?>> questions = new ArrayList<>();
 
-        long end = clock.nanoTime() + MAX_TICK_TIME.toNanos();
+        long end = clock.nanoTime() + limits.time().toNanos();
         Inbox.Entry entry = first;
         for (int taken = 1; entry != null; taken++) {
             switch (entry) {
@@ -144,7 +149,7 @@ final class EventLoop {
                 }
                 case Inbox.Entry.Query(FutureTask<?> task) -> questions.add(task);
             }
-            boolean isOver = stopping || taken == MAX_TICK_EVENTS || clock.nanoTime() - end >= 0;
+            boolean isOver = stopping || taken == limits.entries() || clock.nanoTime() - end >= 0;
             entry = isOver ? null : next();
         }
         // After the entries, so that a payment and the approval that its timer signs share a write
@@ -169,12 +174,12 @@ final class EventLoop {
     private Inbox.@Nullable Entry next() {
         List<NodeEvent> upcoming = inbox.lookAhead();
         if (!upcoming.isEmpty()) {
-            prefetch.accept(upcoming);
+            machine.prefetch(upcoming);
         }
         return inbox.poll();
     }
 
-    /** Arms an event's timers and collects its effects. A commit performs them at once: the next event reads the block from the store. */
+    /** Arms an event's timers and collects its effects. A commit performs them at once, so that a tick never accumulates blocks. */
     private void step(NodeEvent event, List<NodeEffect> effects) {
         List<NodeEffect> following = machine.step(event, clock.now());
         boolean commits = false;
@@ -190,17 +195,13 @@ final class EventLoop {
         }
     }
 
-    private void flush(List<NodeEffect> effects) {
-        perform(effects);
-        effects.clear();
-    }
-
     /** Persists, then sends (consensus.md, Blocks): no message leaves before the tick's writes are on disk. */
-    private void perform(List<NodeEffect> effects) {
+    private void flush(List<NodeEffect> effects) {
         List<Write> batch = NodeEffect.writes(effects);
         if (!batch.isEmpty()) {
             store.accept(batch);
         }
+        machine.written();
         List<NodeAction> due = new ArrayList<>();
         for (NodeEffect effect : effects) {
             switch (effect) {
@@ -213,6 +214,7 @@ final class EventLoop {
                 }
             }
         }
+        effects.clear();
         acts.accept(due);
     }
 }

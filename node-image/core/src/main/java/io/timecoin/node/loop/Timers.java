@@ -1,8 +1,8 @@
-package io.timecoin.node.app.runtime;
+package io.timecoin.node.loop;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -27,7 +27,7 @@ final class Timers<T> {
     }
 
     private final PriorityQueue<Entry<T>> queue = new PriorityQueue<>();
-    private final Map<T, Entry<T>> armed = new HashMap<>();
+    private final Map<T, Entry<T>> armed = new LinkedHashMap<>();
     private long sequence;
 
     /** Starts or restarts a timer; a delay of zero or less is due at once. */

@@ -1,0 +1,227 @@
+package io.timecoin.node.finality.store;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.step.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes locks, certificates and reported payments. A write is an effect that reaches the store only at the end of the event loop's
+ * tick, so it is buffered until {@link #written}, and every read sees it. The buffer has no size limit: an evicted lock could let a rival
+ * be approved, and the effects hold the same data anyway.
+ */
+public final class BufferedStore implements FinalityStore {
+    /** The writes since {@link #written}. */
+    private static final class Buffer {
+        final Map<OutPoint, OutputLock> locks = new LinkedHashMap<>();
+        final Map<Hash, Transaction> transactions = new LinkedHashMap<>();
+        final Map<Hash, FinalityCertificate> certificates = new LinkedHashMap<>();
+
+        /** An empty value is a deletion. */
+        final Map<Hash, Optional<ReportedPayment>> reported = new LinkedHashMap<>();
+
+        final Map<Hash, NavigableSet<Hash>> reportedByParent = new LinkedHashMap<>();
+        boolean clearsReported;
+        long reportedBytes;
+
+        /** Blocks are indexed only when a read needs them, which most commits do not. */
+        final List<Block> unindexed = new ArrayList<>();
+
+        final Set<Hash> inBlocks = new LinkedHashSet<>();
+        final Set<OutPoint> spent = new LinkedHashSet<>();
+    }
+
+    private final FinalityStore disk;
+    private final Step<FinalityEffect> step;
+    private Buffer buffer = new Buffer();
+    private long adopted;
+
+    /** Creates an empty buffer over the store; writes become effects of the step. */
+    public BufferedStore(FinalityStore disk, Step<FinalityEffect> step) {
+        this.disk = disk;
+        this.step = step;
+        this.adopted = disk.adopted();
+    }
+
+    /** Empties the buffer. Call it only when the store holds all earlier effects. */
+    public void written() {
+        buffer = new Buffer();
+    }
+
+    /** Permanently locks every input of the transaction for it. */
+    public void saveLocks(Transaction transaction) {
+        long now = step.now().getEpochSecond();
+        OutputLock lock = new OutputLock(transaction.txid(), now);
+        for (OutPoint spend : transaction.spends()) {
+            buffer.locks.put(spend, lock);
+        }
+        buffer.transactions.put(transaction.txid(), transaction);
+        step.add(new FinalityEffect.Lock(transaction, now));
+    }
+
+    /** Marks the output as contested, which blocks every spend. */
+    public void contest(OutPoint outpoint) {
+        long now = step.now().getEpochSecond();
+        buffer.locks.put(outpoint, OutputLock.contested(outpoint, now));
+        step.add(new FinalityEffect.Contest(outpoint, now));
+    }
+
+    /** Stores a certificate, replacing any other of the same transaction. */
+    public void saveCertificate(FinalityCertificate certificate) {
+        buffer.certificates.put(certificate.txid(), certificate);
+        step.add(new FinalityEffect.Keep(certificate));
+    }
+
+    /** Stores a reported payment that is not stored yet. */
+    public void saveReported(ReportedPayment payment) {
+        buffer.reported.put(payment.txid(), Optional.of(payment));
+        buffer.reportedByParent
+                .computeIfAbsent(payment.awaited(), _ -> new TreeSet<>())
+                .add(payment.txid());
+        buffer.reportedBytes += Bincode.size(payment.transaction());
+        step.add(new FinalityEffect.KeepReported(payment));
+    }
+
+    /** Deletes a stored reported payment. */
+    public void deleteReported(ReportedPayment payment) {
+        buffer.reported.put(payment.txid(), Optional.empty());
+        step.add(new FinalityEffect.DeleteReported(payment.txid(), payment.awaited()));
+    }
+
+    /** Deletes all reported payments. */
+    public void clearReported() {
+        buffer.reported.clear();
+        buffer.reportedByParent.clear();
+        buffer.clearsReported = true;
+        step.add(new FinalityEffect.ClearReported());
+    }
+
+    /** Records that the lock handover for this voter set is complete. */
+    public void adopt(long set) {
+        adopted = set;
+        step.add(new FinalityEffect.Adopted(set));
+    }
+
+    /** Makes a block visible to {@link #isInBlock} and {@link #isSpent}. The chain writes it. */
+    public void committed(Block block) {
+        buffer.unindexed.add(block);
+    }
+
+    /** Returns the serialized bytes of the reported payments that wait to be written. */
+    public long unwrittenReportedBytes() {
+        return buffer.reportedBytes;
+    }
+
+    @Override
+    public Optional<OutputLock> lock(OutPoint outpoint) {
+        OutputLock lock = buffer.locks.get(outpoint);
+        return lock != null ? Optional.of(lock) : disk.lock(outpoint);
+    }
+
+    @Override
+    public Optional<FinalityCertificate> certificate(Hash txid) {
+        FinalityCertificate kept = buffer.certificates.get(txid);
+        return kept != null ? Optional.of(kept) : disk.certificate(txid);
+    }
+
+    @Override
+    public Optional<FinalityCertificate> pendingCertificate(Hash txid) {
+        FinalityCertificate kept = buffer.certificates.get(txid);
+        return kept != null ? Optional.of(kept) : disk.pendingCertificate(txid);
+    }
+
+    /** Until a block is written, this includes the transactions that it decides. */
+    @Override
+    public Stream<Transaction> pending() {
+        return Stream.concat(
+                buffer.transactions.values().stream(),
+                disk.pending().filter(stored -> !buffer.transactions.containsKey(stored.txid())));
+    }
+
+    @Override
+    public Optional<Transaction> transaction(Hash txid) {
+        Transaction locked = buffer.transactions.get(txid);
+        return locked != null ? Optional.of(locked) : disk.transaction(txid);
+    }
+
+    @Override
+    public Optional<ReportedPayment> reportedPayment(Hash txid) {
+        return isReportedOnDisk(txid)
+                ? disk.reportedPayment(txid)
+                : buffer.reported.getOrDefault(txid, Optional.empty());
+    }
+
+    @Override
+    public Stream<ReportedPayment> reportedPayments() {
+        return Stream.concat(
+                buffer.reported.values().stream().flatMap(Optional::stream),
+                disk.reportedPayments().filter(stored -> isReportedOnDisk(stored.txid())));
+    }
+
+    /** The payment may have been deleted or wait for another parent since the last write, so check with {@link #reportedPayment}. */
+    @Override
+    public Optional<Hash> nextReported(Hash awaited, Hash after) {
+        NavigableSet<Hash> recent =
+                buffer.reportedByParent.getOrDefault(awaited, Collections.emptyNavigableSet());
+        return Stream.concat(
+                        disk.nextReported(awaited, after).stream(),
+                        Stream.ofNullable(recent.higher(after)))
+                .min(Comparator.naturalOrder());
+    }
+
+    @Override
+    public boolean isInBlock(Hash txid) {
+        indexBlocks();
+        return buffer.inBlocks.contains(txid) || disk.isInBlock(txid);
+    }
+
+    @Override
+    public boolean isSpent(OutPoint outpoint) {
+        indexBlocks();
+        return buffer.spent.contains(outpoint) || disk.isSpent(outpoint);
+    }
+
+    @Override
+    public long adopted() {
+        return adopted;
+    }
+
+    @Override
+    public long abstainsThrough() {
+        return disk.abstainsThrough();
+    }
+
+    /** Whether the disk has the last word on this reported payment. */
+    private boolean isReportedOnDisk(Hash txid) {
+        return !buffer.clearsReported && !buffer.reported.containsKey(txid);
+    }
+
+    private void indexBlocks() {
+        for (Block block : buffer.unindexed) {
+            for (Transaction transaction : block.transactions()) {
+                buffer.inBlocks.add(transaction.txid());
+                buffer.spent.addAll(transaction.spends());
+            }
+        }
+        buffer.unindexed.clear();
+    }
+}
