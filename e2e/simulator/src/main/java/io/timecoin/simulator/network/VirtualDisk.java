@@ -23,22 +23,35 @@ import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.sync.BlockSource;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Simulates a node's store, the only state that survives a crash. Batches are written atomically. */
+/** Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract} holds it to the real store. */
 public final class VirtualDisk {
     private final TreeMap<Long, CertifiedBlock> blocks = new TreeMap<>();
     private Optional<Bytes> record = Optional.empty();
     private final Genesis genesis;
     private Optional<Bytes> recordBefore = Optional.empty();
 
-    private final Map<OutPoint, Utxo> unspent = new TreeMap<>();
+    private final NavigableMap<OutPoint, Utxo> unspent = new TreeMap<>();
     private final MemoryFinalityStore payments = new MemoryFinalityStore();
     private long lowest = 1;
+
+    /** Commit certificates outlive their blocks. */
+    private final Map<Long, CommitCertificate> certificatesOfPruned = new HashMap<>();
+
+    /** For scenarios and checkers: unlike the node's own view, these survive pruning. */
+    private final Set<Hash> transactions = new LinkedHashSet<>();
+
+    private final Set<Hash> certified = new LinkedHashSet<>();
 
     private long rebuiltFor;
     private RecoveryState recovery = RecoveryState.NONE;
@@ -52,39 +65,72 @@ public final class VirtualDisk {
         clearBlocks();
     }
 
-    /** Erases everything except the signing state, like a reset. */
+    /** Erases everything except the signing state, like {@code time-node resync}. */
     public void clearBlocks() {
         blocks.clear();
+        certificatesOfPruned.clear();
         unspent.clear();
-        payments.clearBlocks();
+        transactions.clear();
+        certified.clear();
+        payments.keepOnlySigningState();
         lowest = 1;
-        head = ChainState.genesis(genesis);
+        rebuiltFor = 0;
+        missedSlots = 0;
+        absences = Map.of();
         membership = Membership.genesis(genesis.memberSet());
-        apply(genesis.changes());
-        Hash hash = genesis.hash();
-        blocks.put(
-                0L,
-                new CertifiedBlock(
-                        genesis.block(),
-                        new CommitCertificate(0, 0, hash, head.utxo().digest(), List.of())));
+        commit(CertifiedBlock.genesis(genesis), ChainState.genesis(genesis), genesis.changes());
     }
 
     /** Prunes the blocks below the height, except the genesis block and the head. */
     public void pruneBelow(long height) {
-        lowest = Math.min(height, height());
-        blocks.subMap(1L, lowest).clear();
+        lowest = Math.max(lowest, Math.min(height, height()));
+        Collection<CertifiedBlock> pruned = blocks.subMap(1L, lowest).values();
+        pruned.forEach(block -> certificatesOfPruned.put(block.height(), block.certificate()));
+        Hash first = genesis.block().transactions().getFirst().txid();
+        payments.prune(
+                pruned.stream().map(CertifiedBlock::block).toList(),
+                txid -> txid.equals(first) || hasUnspentOutput(txid));
+        pruned.clear();
     }
 
-    /** Copies another disk's chain, without its signing state. */
+    private boolean hasUnspentOutput(Hash txid) {
+        OutPoint next = unspent.ceilingKey(new OutPoint(txid, 0));
+        return next != null && next.txid().equals(txid);
+    }
+
+    /** Replaces the data with another disk's, like {@code time-node restore}: it keeps its signing state, and adds the other's locks. */
     public void restore(VirtualDisk other) {
         clearBlocks();
         blocks.putAll(other.blocks);
+        certificatesOfPruned.putAll(other.certificatesOfPruned);
         unspent.clear();
         unspent.putAll(other.unspent);
-        transactions().addAll(other.transactions());
+        transactions.addAll(other.transactions);
+        certified.addAll(other.certified);
+        payments.addBackup(other.payments);
         lowest = other.lowest;
+        rebuiltFor = other.rebuiltFor;
+        missedSlots = other.missedSlots;
+        absences = other.absences;
         membership = other.membership;
         head = other.head;
+    }
+
+    /** Returns a copy with the signing state, like a snapshot of the volume. */
+    public VirtualDisk snapshot() {
+        VirtualDisk copy = new VirtualDisk(genesis);
+        copy.putBack(this);
+        return copy;
+    }
+
+    /** Replaces everything, including the signing state, with a {@link #snapshot}. */
+    public void putBack(VirtualDisk snapshot) {
+        payments.clearLocks();
+        restore(snapshot);
+        payments.abstain(snapshot.payments.abstainsThrough());
+        record = snapshot.record;
+        recordBefore = snapshot.recordBefore;
+        recovery = snapshot.recovery;
     }
 
     /** Overrides the head's membership, although no block produces it. */
@@ -115,15 +161,9 @@ public final class VirtualDisk {
             }
             case Write.Commit(CertifiedBlock block, ChainState after, var changes, var changed) -> {
                 membership = changed.orElse(membership);
-                blocks.put(block.height(), block);
-                head = after;
-                apply(changes);
-                payments.commit(block.block());
+                commit(block, after, changes);
             }
-            case Write.SaveBackfilled(CertifiedBlock block) -> {
-                blocks.put(block.height(), block);
-                lowest = block.height();
-            }
+            case Write.SaveBackfilled(CertifiedBlock block) -> backfill(block);
             case Write.Lock(Transaction transaction, long lockedAt) ->
                     payments.saveLocks(transaction, lockedAt);
             case Write.Contest(OutPoint outpoint, long lockedAt) ->
@@ -134,13 +174,15 @@ public final class VirtualDisk {
             case Write.ClearReported() -> payments.clearReported();
             case Write.Abstain(long through) -> payments.abstain(through);
             case Write.Adopted(long set) -> payments.adopt(set);
-            case Write.SaveCertificate(FinalityCertificate certificate) ->
-                    payments.certificates().put(certificate.txid(), certificate);
+            case Write.SaveCertificate(FinalityCertificate certificate) -> {
+                payments.certificates().put(certificate.txid(), certificate);
+                certified.add(certificate.txid());
+            }
             case Write.SaveRecovery(RecoveryState state) ->
                     recovery = RecoveryState.fromBytes(state.toBytes());
             case Write.Rebuild(long height) -> rebuiltFor = height;
             case Write.SaveMissedSlots(long count) -> missedSlots = count;
-            case Write.SaveAbsences(var kept) -> absences = kept;
+            case Write.SaveAbsences(var kept) -> absences = inWholeSeconds(kept);
             // Stored evidence does not affect a node's behaviour.
             case Write.SaveEvidence _ -> {}
             case Write.ReplaceCertificate(CommitCertificate certificate) ->
@@ -150,11 +192,40 @@ public final class VirtualDisk {
         }
     }
 
+    private void commit(CertifiedBlock block, ChainState after, List<UtxoChange> changes) {
+        store(block);
+        head = after;
+        apply(changes);
+        payments.commit(block.block());
+    }
+
+    /** Drops the block if pruning since its request would leave a gap. */
+    private void backfill(CertifiedBlock block) {
+        if (block.height() >= lowest - 1) {
+            store(
+                    new CertifiedBlock(
+                            block.block(),
+                            certificatesOfPruned.getOrDefault(
+                                    block.height(), block.certificate())));
+            payments.index(block.block());
+            lowest = block.height();
+        }
+    }
+
+    private void store(CertifiedBlock block) {
+        blocks.put(block.height(), block);
+        block.block().transactions().forEach(transaction -> transactions.add(transaction.txid()));
+    }
+
+    private static Map<PublicKey, Duration> inWholeSeconds(Map<PublicKey, Duration> exact) {
+        Map<PublicKey, Duration> rounded = new TreeMap<>(exact);
+        rounded.replaceAll((_, absence) -> absence.truncatedTo(ChronoUnit.SECONDS));
+        return rounded;
+    }
+
     /** Appends a pregenerated block, as if the node had signed it. */
     void append(CertifiedBlock block, BlockVerdict.Valid valid) {
-        blocks.put(block.height(), block);
-        head = valid.after();
-        apply(valid.changes());
+        commit(block, valid.after(), valid.changes());
         record = Optional.of(ConsensusRecord.committed(block.height()).toBytes());
     }
 
@@ -194,14 +265,14 @@ public final class VirtualDisk {
         return Optional.ofNullable(unspent.get(outpoint));
     }
 
-    /** Returns the txids of all blocks. */
+    /** Returns the txids of all blocks, also of pruned ones. */
     public Set<Hash> transactions() {
-        return payments.inBlocks();
+        return transactions;
     }
 
-    /** Returns the txids that have a finality certificate. */
+    /** Returns the txids that have a finality certificate, or had one before pruning. */
     public Set<Hash> certified() {
-        return payments.certificates().keySet();
+        return certified;
     }
 
     private void apply(List<UtxoChange> changes) {

@@ -2,7 +2,6 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.core.event.Write;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.NodeStatus.Payments;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
@@ -91,9 +90,7 @@ class LostStoresTest {
         network.startAll();
         network.run(Duration.ofSeconds(6));
         VirtualNode node = network.node(0);
-        VirtualDisk snapshot = new VirtualDisk(network.genesis());
-        snapshot.restore(node.disk());
-        Write staleRecord = new Write.SaveRecord(node.disk().record().orElseThrow().toBytes());
+        VirtualDisk snapshot = node.disk().snapshot();
         network.run(Duration.ofSeconds(10));
         node.crash();
         long lostAt = node.height();
@@ -101,8 +98,7 @@ class LostStoresTest {
             snapshot.restore(node.disk());
         }
         simulation.loseDisk(node);
-        node.disk().restore(snapshot);
-        node.disk().write(List.of(staleRecord));
+        node.disk().putBack(snapshot);
 
         network.start(node);
 

@@ -8,15 +8,17 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.ReportedPayment;
+import java.util.Collection;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** An in-memory {@link FinalityStore} for simulations and tests. It starts empty. */
+/** An in-memory {@link FinalityStore} for simulations and tests, which {@code StoreContract} holds to the real one. It starts empty. */
 public final class MemoryFinalityStore implements FinalityStore {
     private final Map<OutPoint, OutputLock> locks = new TreeMap<>();
     private final Map<Hash, Transaction> pending = new TreeMap<>();
@@ -63,16 +65,63 @@ public final class MemoryFinalityStore implements FinalityStore {
         abstainsThrough = through;
     }
 
+    /** Indexes a new head, and deletes the locks and payments that it decides. */
     public void commit(Block block) {
+        index(block);
         for (Transaction transaction : block.transactions()) {
             pending.remove(transaction.txid());
-            inBlocks.add(transaction.txid());
             for (OutPoint outpoint : transaction.spends()) {
-                spent.add(outpoint);
                 Optional.ofNullable(locks.remove(outpoint))
                         .ifPresent(lock -> pending.remove(lock.txid()));
             }
         }
+    }
+
+    /** Records a block's transactions and the outputs that they spend. */
+    public void index(Block block) {
+        for (Transaction transaction : block.transactions()) {
+            inBlocks.add(transaction.txid());
+            spent.addAll(transaction.spends());
+        }
+    }
+
+    /**
+     * Forgets the payments of pruned blocks, as the real store does.
+     *
+     * @param staysKnown whether a transaction still counts as in a block
+     */
+    public void prune(Collection<Block> blocks, Predicate<Hash> staysKnown) {
+        pending.values().removeIf(payment -> payment.spends().stream().anyMatch(spent::contains));
+        for (Block block : blocks) {
+            for (Transaction transaction : block.transactions()) {
+                certificates.remove(transaction.txid());
+                transaction.spends().forEach(spent::remove);
+                Stream.concat(
+                                Stream.of(transaction.txid()),
+                                transaction.spends().stream().map(OutPoint::txid))
+                        .filter(staysKnown.negate())
+                        .forEach(inBlocks::remove);
+            }
+        }
+    }
+
+    /** Erases everything except the locks, their payments and the abstention. */
+    public void keepOnlySigningState() {
+        clearBlocks();
+        clearReported();
+        certificates.clear();
+        adopted = 0;
+    }
+
+    /** Adds what a backup of another store holds. An own lock wins over the backup's. */
+    public void addBackup(MemoryFinalityStore other) {
+        other.locks.forEach(locks::putIfAbsent);
+        pending.putAll(other.pending);
+        certificates.putAll(other.certificates);
+        inBlocks.addAll(other.inBlocks);
+        spent.addAll(other.spent);
+        other.reported.values().forEach(this::saveReported);
+        adopted = other.adopted;
     }
 
     public void clearBlocks() {
@@ -88,11 +137,6 @@ public final class MemoryFinalityStore implements FinalityStore {
     /** Returns the mutable map of certificates. */
     public Map<Hash, FinalityCertificate> certificates() {
         return certificates;
-    }
-
-    /** Returns the mutable set of the txids of all blocks. */
-    public Set<Hash> inBlocks() {
-        return inBlocks;
     }
 
     @Override

@@ -1,0 +1,39 @@
+package io.timecoin.simulator.network;
+
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.simulation.StoreContract;
+import java.util.List;
+
+/** The simulator's disk answers as the real store does. */
+class VirtualDiskContractTest extends StoreContract<VirtualDisk> {
+    @Override
+    protected VirtualDisk create() {
+        return new VirtualDisk(GENESIS);
+    }
+
+    @Override
+    protected StoredChain start(VirtualDisk disk) {
+        return disk.load();
+    }
+
+    @Override
+    protected void write(VirtualDisk disk, List<Write> batch) {
+        disk.write(batch);
+    }
+
+    @Override
+    protected void pruneBelow(VirtualDisk disk, long height) {
+        disk.pruneBelow(height);
+    }
+
+    @Override
+    protected void resync(VirtualDisk disk) {
+        disk.clearBlocks();
+    }
+
+    @Override
+    protected void restore(VirtualDisk disk, VirtualDisk source) {
+        disk.restore(source);
+    }
+}

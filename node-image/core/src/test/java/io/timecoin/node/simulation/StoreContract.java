@@ -1,0 +1,328 @@
+package io.timecoin.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What the core may assume of its store (architecture.md). The simulator's disk and the real store both extend it.
+ *
+ * @param <S> the store under test
+ */
+public abstract class StoreContract<S> {
+    protected static final Genesis GENESIS = StoreWrites.GENESIS;
+    protected static final PublicKey KEY = StoreWrites.KEY;
+
+    /** Blocks after which the real store has moved an undecided payment from its journal to rows of its own. */
+    private static final int OLD = 6;
+
+    private final StoreWrites writes = new StoreWrites(0);
+
+    /** Returns a new store of {@link #GENESIS} and {@link #KEY}. */
+    protected abstract S create();
+
+    /** Starts a node's process on the store, ending the previous one. */
+    protected abstract StoredChain start(S store);
+
+    protected abstract void write(S store, List<Write> batch);
+
+    protected abstract void pruneBelow(S store, long height);
+
+    /** Runs {@code time-node resync}. */
+    protected abstract void resync(S store);
+
+    /** Runs {@code time-node restore} with a backup of the source. */
+    protected abstract void restore(S store, S source);
+
+    /** Whether pruning also deletes what the store knows of the blocks' payments. The core may assume neither. */
+    protected boolean prunesIndex() {
+        return true;
+    }
+
+    @Test
+    void everyWriteIsVisibleInOrderOnceItsBatchReturnsAndAfterARestart() {
+        Seeds.forEach(
+                3,
+                seed -> {
+                    StoreWrites generated = new StoreWrites(seed);
+                    Random random = new Random(seed);
+                    S store = create();
+                    StoredChain running = start(store);
+                    for (int tick = 0; tick < 50; tick++) {
+                        if (tick % 25 == 1) {
+                            List<Transaction> many = generated.approveMany();
+                            if (random.nextBoolean()) {
+                                write(store, generated.takeBatch());
+                            }
+                            generated.commit(generated.includable(many));
+                        }
+                        for (int steps = random.nextInt(4); steps > 0; steps--) {
+                            generated.addRandom();
+                        }
+                        write(store, generated.takeBatch());
+                        if (random.nextInt(12) == 0) {
+                            running = start(store);
+                            generated.model().assertLoaded(running);
+                        }
+                        generated.model().assertReadable(running);
+                    }
+                });
+    }
+
+    @Test
+    void aNewStoreHoldsTheGenesisAndNothingElse() {
+        assertAsModel(start(create()));
+    }
+
+    @Test
+    void theLastValueOfABatchIsLoaded() {
+        S store = started();
+        Transaction payment = writes.payment();
+        writes.commit(List.of(payment));
+        writes.values().forEach(writes::add);
+        writes.values().forEach(writes::add);
+        writes.add(new Write.Rebuild(2));
+
+        flush(store);
+
+        assertAsModel(start(store));
+    }
+
+    @Test
+    void aChangedMembershipStaysUntilTheNextChange() {
+        S store = started();
+        Member other =
+                new Member(
+                        new PublicKey(Bytes.fromHex("22".repeat(PublicKey.LENGTH))),
+                        MasternodeTier.FREE,
+                        "TIME0other",
+                        "free-1");
+        Membership changed = Membership.genesis(new MemberSet(List.of(other)));
+        Write.Commit commit = writes.nextCommit(List.of());
+        writes.add(
+                new Write.Commit(
+                        commit.block(), commit.after(), commit.changes(), Optional.of(changed)));
+        writes.commit(List.of());
+
+        flush(store);
+
+        assertThat(start(store).membership()).isEqualTo(changed);
+    }
+
+    @Test
+    void aLargeBlockIsVisibleAtOnce() {
+        S store = create();
+        StoredChain running = start(store);
+        List<Transaction> many = writes.approveMany();
+        flush(store);
+        writes.commit(many);
+
+        flush(store);
+
+        writes.model().assertReadable(running);
+    }
+
+    @Test
+    void aCommitDeletesTheLockAndThePaymentOfARivalButNotItsOtherLocks() {
+        S store = create();
+        FinalityStore finality = start(store).finality();
+        Transaction loser = writes.payment();
+        writes.lock(loser);
+        commitEmpty(store, OLD);
+        writes.commit(List.of(writes.rival(loser)));
+
+        flush(store);
+
+        assertThat(finality.pending()).isEmpty();
+        assertThat(finality.lock(loser.spends().getFirst())).isEmpty();
+        assertThat(finality.lock(loser.spends().getLast()).map(OutputLock::txid))
+                .contains(loser.txid());
+    }
+
+    @Test
+    void pruningKeepsTheGenesisTheHeadAndAllUndecidedPayments() {
+        S store = create();
+        StoredChain running = start(store);
+        Transaction undecided = writes.payment();
+        Transaction contested = writes.payment();
+        writes.lock(undecided);
+        writes.certify(undecided);
+        writes.lock(contested);
+        writes.add(new Write.Contest(contested.spends().getFirst(), 1));
+        writes.commit(List.of(writes.rival(contested)));
+        commitEmpty(store, OLD);
+
+        pruneBelow(store, Long.MAX_VALUE);
+
+        long head = writes.model().head().height();
+        assertThat(running.blocks().lowest()).isEqualTo(head);
+        assertThat(running.blocks().block(head - 1)).isEmpty();
+        assertThat(running.blocks().block(head)).isPresent();
+        assertThat(running.blocks().block(0)).isPresent();
+        assertThat(running.finality().pending()).containsExactly(undecided);
+        assertThat(running.finality().certificate(undecided.txid())).isPresent();
+        assertThat(start(store).lowest()).isEqualTo(head);
+    }
+
+    @Test
+    void aPrunedPaymentIsKnownOnlyWhileItHasAnUnspentOutput() {
+        S store = create();
+        FinalityStore finality = start(store).finality();
+        Transaction parent = writes.rival(writes.payment());
+        Transaction child = writes.spending(List.of(new OutPoint(parent.txid(), 0)));
+        writes.certify(parent);
+        writes.commit(List.of(parent));
+        writes.commit(List.of(child));
+        commitEmpty(store, OLD);
+
+        pruneBelow(store, OLD);
+
+        assertThat(finality.isInBlock(child.txid())).isTrue();
+        assertThat(
+                        List.of(
+                                finality.isInBlock(parent.txid()),
+                                finality.certificate(parent.txid()).isPresent(),
+                                finality.isSpent(parent.spends().getFirst())))
+                .containsOnly(!prunesIndex());
+    }
+
+    @Test
+    void aBackfillRestoresPrunedBlocksAndKeepsTheirStoredCertificates() {
+        S store = started();
+        Transaction payment = writes.payment();
+        writes.commit(List.of(payment));
+        ChainState first = writes.model().head();
+        commitEmpty(store, 2);
+        pruneBelow(store, 3);
+        CertifiedBlock fetched =
+                new CertifiedBlock(writes.model().block(1).block(), writes.certificate(first));
+
+        write(
+                store,
+                List.of(
+                        new Write.SaveBackfilled(writes.model().block(2)),
+                        new Write.SaveBackfilled(fetched)));
+
+        assertAsModel(start(store));
+    }
+
+    @Test
+    void aBackfillThatPruningHasOvertakenIsDropped() {
+        S store = create();
+        StoredChain running = start(store);
+        commitEmpty(store, 4);
+        pruneBelow(store, 4);
+
+        write(store, List.of(new Write.SaveBackfilled(writes.model().block(2))));
+
+        assertThat(running.blocks().lowest()).isEqualTo(4);
+        assertThat(running.blocks().block(2)).isEmpty();
+    }
+
+    @Test
+    void aResyncKeepsOnlyTheSigningState() {
+        S store = started();
+        List<Write> written = writeEverything(store, writes);
+
+        resync(store);
+
+        StoreModel expected = new StoreModel(GENESIS);
+        written.stream().filter(StoreContract::isSigningState).forEach(expected::apply);
+        StoredChain found = start(store);
+        expected.assertLoaded(found);
+        expected.assertReadable(found);
+        assertInNoBlock(written, found.finality());
+    }
+
+    @Test
+    void aRestoreTakesTheBackupWithoutItsVotesAndAddsTheOwnSigningState() {
+        S source = started();
+        S store = started();
+        List<Write> copied = writeEverything(source, writes);
+        // It has locked the same coins for another payment.
+        List<Write> own = writeEverything(store, new StoreWrites(1));
+
+        restore(store, source);
+
+        StoreModel expected = new StoreModel(GENESIS);
+        copied.stream()
+                .filter(write -> write instanceof Write.Lock || !isSigningState(write))
+                .forEach(expected::apply);
+        own.stream().filter(StoreContract::isSigningState).forEach(expected::apply);
+        StoredChain found = start(store);
+        expected.assertLoaded(found);
+        expected.assertReadable(found);
+        assertInNoBlock(own, found.finality());
+    }
+
+    /** Writes a block, an undecided payment with its lock, certificate and report, and all values. */
+    private List<Write> writeEverything(S store, StoreWrites generated) {
+        generated.commit(List.of(generated.payment()));
+        Transaction undecided = generated.payment();
+        generated.lock(undecided);
+        generated.certify(undecided);
+        generated.report(undecided);
+        generated.values().forEach(generated::add);
+        List<Write> batch = generated.takeBatch();
+        write(store, batch);
+        return batch;
+    }
+
+    private static void assertInNoBlock(List<Write> dropped, FinalityStore finality) {
+        for (Write write : dropped) {
+            if (write instanceof Write.Commit commit) {
+                assertThat(
+                                finality.isInBlock(
+                                        commit.block().block().transactions().getLast().txid()))
+                        .isFalse();
+            }
+        }
+    }
+
+    private static boolean isSigningState(Write write) {
+        return write instanceof Write.Lock
+                || write instanceof Write.SaveRecord
+                || write instanceof Write.Abstain
+                || write instanceof Write.SaveRecovery;
+    }
+
+    private S started() {
+        S store = create();
+        start(store);
+        return store;
+    }
+
+    private void commitEmpty(S store, int blocks) {
+        for (int i = 0; i < blocks; i++) {
+            writes.commit(List.of());
+            flush(store);
+        }
+    }
+
+    private void flush(S store) {
+        write(store, writes.takeBatch());
+    }
+
+    private void assertAsModel(StoredChain found) {
+        writes.model().assertLoaded(found);
+        writes.model().assertReadable(found);
+    }
+}

@@ -1,0 +1,274 @@
+package io.timecoin.node.simulation;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionEffects;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.chain.UtxoOverlay;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.recovery.RecoveryState;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Generates writes that a core could return, and applies them to its {@link StoreModel}. No signature is valid. */
+final class StoreWrites {
+    static final PublicKey KEY = new PublicKey(Bytes.fromHex("11".repeat(PublicKey.LENGTH)));
+
+    private static final String OWNER = "TIME0owner";
+
+    /** More coins than one batch spends. */
+    private static final int COINS = 100;
+
+    /** Enough payments for the real store to defer a block's index, and to write their certificates as a page. */
+    private static final int MANY = 33;
+
+    static final Genesis GENESIS =
+            new Genesis(
+                    "contract",
+                    NetworkType.TESTNET,
+                    2,
+                    1_764_547_200,
+                    List.of(new Member(KEY, MasternodeTier.FREE, OWNER, "free-0")),
+                    Collections.nCopies(COINS, new Genesis.Allocation(OWNER, 1)));
+
+    private final StoreModel model = new StoreModel(GENESIS);
+    private final Random random;
+    private final Deque<OutPoint> coins = new ArrayDeque<>();
+    private final List<Write> batch = new ArrayList<>();
+
+    /** The payments that no block has decided, parents first. */
+    private final List<Transaction> open = new ArrayList<>();
+
+    StoreWrites(long seed) {
+        random = new Random(seed);
+        GENESIS.changes().forEach(change -> coins.add(change.utxo().outpoint()));
+    }
+
+    StoreModel model() {
+        return model;
+    }
+
+    /** Returns the writes that were added since the last call. */
+    List<Write> takeBatch() {
+        List<Write> taken = List.copyOf(batch);
+        batch.clear();
+        return taken;
+    }
+
+    void add(Write write) {
+        model.apply(write);
+        batch.add(write);
+    }
+
+    /** Adds the writes of one step of a node. */
+    void addRandom() {
+        switch (random.nextInt(12)) {
+            case 0, 1 ->
+                    Stream.generate(this::payment)
+                            .limit(random.nextInt(1, 4))
+                            .toList()
+                            .forEach(this::lock);
+            case 2 -> some(4).forEach(this::certify);
+            case 3 -> some(6).stream().map(this::rival).forEach(this::lock);
+            case 4 -> some(6).forEach(this::rival);
+            case 5 ->
+                    some(8).forEach(payment ->
+                            add(new Write.Contest(payment.spends().getLast(), number())));
+            case 6 -> some(3).forEach(this::report);
+            case 7 -> changeReported();
+            case 8 -> add(randomValue());
+            default -> commit(includable(some(3)));
+        }
+    }
+
+    /** Locks and certifies enough payments for the paths of large blocks. */
+    List<Transaction> approveMany() {
+        List<Transaction> payments = Stream.generate(this::payment).limit(MANY).toList();
+        payments.forEach(this::lock);
+        payments.forEach(this::certify);
+        return payments;
+    }
+
+    /** Returns a new payment with two inputs, which may be outputs of unconfirmed payments. */
+    Transaction payment() {
+        Transaction payment = spending(List.of(coins.remove(), coins.remove()));
+        Utxo.createdBy(payment).forEach(output -> coins.add(output.outpoint()));
+        return payment;
+    }
+
+    /** Returns another spend of the payment's first input. */
+    Transaction rival(Transaction payment) {
+        return spending(List.of(payment.spends().getFirst()));
+    }
+
+    Transaction spending(List<OutPoint> inputs) {
+        Transaction payment =
+                new Transaction(
+                        1,
+                        inputs.stream().map(input -> new TxInput(input, Bytes.EMPTY, 0)).toList(),
+                        Collections.nCopies(inputs.size(), new TxOutput(1, Bytes.utf8(OWNER))),
+                        0,
+                        random.nextLong(Long.MAX_VALUE));
+        open.add(payment);
+        return payment;
+    }
+
+    void lock(Transaction payment) {
+        add(new Write.Lock(payment, number()));
+    }
+
+    void certify(Transaction payment) {
+        long set = number();
+        ApprovalBatch approved = new ApprovalBatch(set, List.of(payment.txid()), KEY, signature());
+        add(
+                new Write.SaveCertificate(
+                        new FinalityCertificate(
+                                payment.txid(),
+                                set,
+                                List.of(new ApprovalBatch.Entry(approved, 0).approval()))));
+    }
+
+    void report(Transaction payment) {
+        if (model.reported().stream().noneMatch(known -> known.txid().equals(payment.txid()))) {
+            add(
+                    new Write.SaveReported(
+                            new ReportedPayment(payment, KEY, ReportedPayment.UNCHECKED)));
+        }
+    }
+
+    /** Deletes reported payments, or lets them wait for a parent as a takeover does. */
+    private void changeReported() {
+        if (random.nextInt(4) == 0) {
+            add(new Write.ClearReported());
+        }
+        for (ReportedPayment payment : model.reported()) {
+            int fate = random.nextInt(3);
+            if (fate > 0) {
+                add(new Write.DeleteReported(payment.txid(), payment.awaited()));
+            }
+            if (fate > 1) {
+                add(
+                        new Write.SaveReported(
+                                payment.awaiting(
+                                        payment.transaction().spends().getFirst().txid())));
+            }
+        }
+    }
+
+    private Write randomValue() {
+        List<Write> values = values();
+        return values.get(random.nextInt(values.size()));
+    }
+
+    /** Returns one write of each kind that replaces a single value. */
+    List<Write> values() {
+        ChainState head = model.head();
+        Evidence.SignedBlock signed =
+                new Evidence.SignedBlock(
+                        head.hash(), head.hash(), OptionalInt.empty(), signature());
+        RecoveryId recovery = new RecoveryId(number(), List.of(head.hash()));
+        return List.of(
+                new Write.SaveRecord(ConsensusRecord.committed(number()).toBytes()),
+                new Write.Adopted(number()),
+                new Write.Abstain(number()),
+                new Write.SaveMissedSlots(number()),
+                new Write.SaveAbsences(new TreeMap<>(Map.of(KEY, Duration.ofMillis(number())))),
+                new Write.SaveRecovery(
+                        new RecoveryState(Optional.empty(), Optional.empty(), List.of(recovery))),
+                new Write.SaveEvidence(new Evidence.TwoProposals(KEY, number(), 0, signed, signed)),
+                new Write.ReplaceCertificate(certificate(head)));
+    }
+
+    /** Returns those of the payments that one block can hold. */
+    List<Transaction> includable(List<Transaction> payments) {
+        UtxoOverlay outputs = new UtxoOverlay(model::unspent);
+        List<Transaction> included = new ArrayList<>();
+        for (Transaction payment : payments) {
+            TransactionEffects.of(payment, outputs)
+                    .ifPresent(changes -> {
+                        outputs.apply(changes);
+                        included.add(payment);
+                    });
+        }
+        return included;
+    }
+
+    void commit(List<Transaction> payments) {
+        add(nextCommit(payments));
+        open.removeIf(model::isDecided);
+    }
+
+    /** Returns the commit of the next block without adding it. */
+    Write.Commit nextCommit(List<Transaction> payments) {
+        Block block =
+                BlockBuilder.next(
+                        GENESIS,
+                        model.head(),
+                        model.membership(),
+                        new BlockTerms(RuleSet.FIRST),
+                        payments,
+                        0);
+        List<UtxoChange> changes = TransactionEffects.of(block, model::unspent).orElseThrow();
+        ChainState after = model.head().after(block, changes);
+        return new Write.Commit(
+                new CertifiedBlock(block, certificate(after)), after, changes, Optional.empty());
+    }
+
+    /** Returns a certificate that differs from every earlier one. */
+    CommitCertificate certificate(ChainState state) {
+        return new CommitCertificate(
+                state.height(),
+                0,
+                state.hash(),
+                state.utxo().digest(),
+                List.of(new CommitSignature(KEY, signature())));
+    }
+
+    private List<Transaction> some(int oneIn) {
+        return open.stream().filter(_ -> random.nextInt(oneIn) == 0).toList();
+    }
+
+    private long number() {
+        return random.nextLong(1, 1_000_000);
+    }
+
+    private Signature signature() {
+        byte[] bytes = new byte[Signature.LENGTH];
+        random.nextBytes(bytes);
+        return new Signature(Bytes.of(bytes));
+    }
+}

@@ -1,0 +1,101 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.simulation.StoreContract;
+import io.timecoin.node.store.backup.Backup;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The real store, in each format, keeps what the core may assume. A store is identified by its directory. */
+@ParameterizedClass(name = "format {0}")
+@ValueSource(ints = {1, 2})
+class ChainStoreContractTest extends StoreContract<Path> {
+    private static final StoreIdentity IDENTITY = new StoreIdentity(GENESIS, KEY);
+
+    private final int format;
+    private final Map<Path, ChainStore> running = new HashMap<>();
+    @TempDir private Path folder;
+    private int created;
+
+    ChainStoreContractTest(int format) {
+        this.format = format;
+    }
+
+    @AfterEach
+    void stopAll() {
+        running.values().forEach(ChainStore::close);
+    }
+
+    @Override
+    protected Path create() {
+        created++;
+        return folder.resolve("data-" + created);
+    }
+
+    @Override
+    protected StoredChain start(Path directory) {
+        stop(directory);
+        ChainStore store = ChainStore.open(directory, IDENTITY);
+        running.put(directory, store);
+        StoredChain found = store.resume(GENESIS);
+        if (store.format() < format) {
+            Housework.migrate(store);
+        }
+        return found;
+    }
+
+    /** Prepares the commits of odd heights, as a node does for large blocks. */
+    @Override
+    protected void write(Path directory, List<Write> batch) {
+        ChainStore store = store(directory);
+        if (!batch.isEmpty()
+                && batch.getFirst() instanceof Write.Commit commit
+                && commit.block().height() % 2 == 1) {
+            store.prepareCommit(commit.block().block(), commit.changes()).run();
+        }
+        store.write(batch);
+    }
+
+    @Override
+    protected void pruneBelow(Path directory, long height) {
+        Housework.prune(store(directory), height);
+    }
+
+    @Override
+    protected boolean prunesIndex() {
+        return StorageFormats.hasJournal(format);
+    }
+
+    @Override
+    protected void resync(Path directory) {
+        stop(directory);
+        StoreFiles.reset(directory, IDENTITY, false);
+    }
+
+    @Override
+    protected void restore(Path directory, Path source) {
+        stop(directory);
+        Path backup = create();
+        Backup.create(source, backup, IDENTITY);
+        ChainVerifier verifier =
+                new ChainVerifier(GENESIS, (_, _, _) -> true, Optional.empty(), List.of());
+        Backup.restore(backup, directory, IDENTITY, verifier, false);
+    }
+
+    private ChainStore store(Path directory) {
+        return Objects.requireNonNull(running.get(directory));
+    }
+
+    private void stop(Path directory) {
+        Optional.ofNullable(running.remove(directory)).ifPresent(ChainStore::close);
+    }
+}
