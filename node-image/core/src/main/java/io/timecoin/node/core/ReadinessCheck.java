@@ -12,6 +12,7 @@ import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.NodeStatus.Payments;
 import io.timecoin.node.status.NodeStatus.Readiness;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +22,9 @@ import java.util.OptionalLong;
  * approves payments. If not, it reports the first reason that applies, with root causes checked first.
  */
 final class ReadinessCheck {
+    /** The wait for a block after which the chain counts as stalled; it outlasts several failed rounds. */
+    private static final Duration STALL = Duration.ofSeconds(30);
+
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
@@ -62,7 +66,7 @@ final class ReadinessCheck {
                 .or(() -> duplicateKey(now))
                 .or(() -> tooFewPeers(now))
                 .or(this::behind)
-                .or(this::abstaining)
+                .or(() -> abstaining(now))
                 .map(reason -> new Readiness(false, reason))
                 .orElseGet(() -> new Readiness(true, describeRole() + clockWarning(now)));
     }
@@ -138,13 +142,22 @@ final class ReadinessCheck {
                                 .formatted(chain.height(), sync.target()));
     }
 
-    private Optional<String> abstaining() {
+    private Optional<String> abstaining(Instant now) {
         OptionalLong through = driver.abstention().abstainsThrough();
         return chain.members().contains(own) && through.isPresent()
                 ? Optional.of(
                         "has no current signing record, and signs again after height "
-                                + through.getAsLong())
+                                + through.getAsLong()
+                                + wayOutOfStall(now))
                 : Optional.empty();
+    }
+
+    /** A node cannot tell whether the missing voters are down or abstain too, so it names both remedies. */
+    private String wayOutOfStall(Instant now) {
+        return driver.hasWaited(STALL, now)
+                ? ", but no block comes: start any voter that is down. If all disks were put back, stop all nodes, run time-node backup"
+                        + " on the highest, and time-node restore --rewind with that backup on each (backups.md, Disk snapshots)"
+                : "";
     }
 
     private String describeRole() {

@@ -33,6 +33,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -62,6 +63,9 @@ public final class ConsensusDriver {
     private Optional<HeightConsensus> decided = Optional.empty();
     private boolean byCertificate;
     private int reportedRound;
+
+    /** When the current height began, or when its slot opens if that is later. */
+    private Instant dueSince = Instant.MAX;
 
     /** Why this node has stopped signing permanently. */
     private Optional<String> halted = Optional.empty();
@@ -169,6 +173,8 @@ public final class ConsensusDriver {
         }
         byCertificate = false;
         reportedRound = 0;
+        Instant slot = settings.genesis().slotTime(next.height());
+        dueSince = slot.isAfter(step.now()) ? slot : step.now();
         checks.clear();
         Optional<Signer> signer =
                 Optional.of(own)
@@ -193,6 +199,11 @@ public final class ConsensusDriver {
     /** Abandons the current height if block sync has committed it. */
     public void abandonIfCommitted() {
         deciding = deciding.filter(current -> current.height() > chain.height());
+    }
+
+    /** Whether this node has waited longer than this for the block of the current height, counted from its slot. */
+    public boolean hasWaited(Duration duration, Instant now) {
+        return deciding.isPresent() && dueSince.isBefore(now.minus(duration));
     }
 
     public boolean isDeciding(long height) {
@@ -363,6 +374,10 @@ public final class ConsensusDriver {
         if (refusal.isPresent()) {
             commitFailed(block.block(), refusal.get());
             return;
+        }
+        if (decided.isEmpty()) {
+            // A stale disk that is one block behind gets that block from consensus, not from sync.
+            protection.checkRecordAgainst(block.certificate());
         }
         decided = deciding;
         deciding = Optional.empty();

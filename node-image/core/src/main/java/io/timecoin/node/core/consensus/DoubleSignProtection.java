@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.LocalChain;
@@ -51,15 +52,31 @@ public final class DoubleSignProtection {
     }
 
     /**
-     * Discards the record if the key signed above it, which means that the disk was restored from a snapshot. A crash
-     * cannot cause this, because the record is synced before anything is sent.
+     * Discards the record if it lacks a precommit that the key signed, which means that the disk was restored from a
+     * snapshot. A crash cannot cause this, because the record is synced before anything is sent.
      */
     public void checkRecordAgainst(CommitCertificate certificate) {
-        boolean isAboveRecord =
-                newest.filter(record -> record.height() < certificate.height()).isPresent();
-        if (isAboveRecord && certificate.round() != RecoveryId.ROUND && hasSigned(certificate)) {
+        boolean isUnrecorded =
+                newest.filter(record -> !mayHaveSigned(record, certificate)).isPresent();
+        if (isUnrecorded && certificate.round() != RecoveryId.ROUND && hasSigned(certificate)) {
             hasRecord = false;
         }
+    }
+
+    /**
+     * A node that starts without peers signs the next height alone, so the record's height proves nothing. Its lock
+     * does: every precommit for a block sets it, and only a later round replaces it.
+     */
+    private static boolean mayHaveSigned(ConsensusRecord record, CommitCertificate certificate) {
+        if (record.height() != certificate.height()) {
+            return record.height() > certificate.height();
+        }
+        ConsensusRecord.Lock certified =
+                new ConsensusRecord.Lock(certificate.round(), certificate.block());
+        return record.step() == ConsensusStep.COMMIT
+                || record.locked()
+                        .filter(lock -> lock.equals(certified) || lock.round() > certified.round())
+                        .isPresent();
     }
 
     /** Persists the consensus record of the current height. */
