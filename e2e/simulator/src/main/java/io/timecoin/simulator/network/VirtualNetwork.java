@@ -66,7 +66,7 @@ public final class VirtualNetwork {
         this.genesis = genesis(signers, blockInterval, admission, coins);
         this.time = new VirtualTime(genesis.slotTime(1).minusSeconds(1), random);
         this.conditions = new LinkConditions(random);
-        this.links = new VirtualLinks(time, conditions);
+        this.links = new VirtualLinks(time, conditions, random);
         signers.forEach(this::add);
         LivenessChecker.watch(this);
     }

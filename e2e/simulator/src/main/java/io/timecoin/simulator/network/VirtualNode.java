@@ -348,7 +348,8 @@ public final class VirtualNode implements Endpoint {
             case NodeAction.Dial(PeerAddress to) -> network.dial(this, to);
             case NodeAction.Encrypt _ ->
                     throw new AssertionError("virtual links do not support encryption");
-            case NodeAction.HandshakeDone _ -> {}
+            case NodeAction.HandshakeDone done ->
+                    network.links().handshakeDone(done.connection(), done.encoding());
             case NodeAction.Close close -> network.links().close(close.connection());
             case NodeEffect.Arm(NodeTimer timer, Duration delay) -> arm(timer, delay);
             case NodeEffect.Stop(ShutdownReason reason) -> stop(reason);
@@ -360,6 +361,7 @@ public final class VirtualNode implements Endpoint {
         afterUnlessCrashed(
                 Duration.ZERO,
                 () -> {
+                    network.links().shutDown(this);
                     crash();
                     whenStopped.accept(reason);
                 });

@@ -67,6 +67,7 @@ public final class VirtualNodeConfig {
                     Capability.STOPPING,
                     Capability.RELAY,
                     Capability.NOTICES,
+                    Capability.COMPACT,
                     Capability.PROPOSALS,
                     Capability.CHAINS);
 

@@ -85,6 +85,9 @@ class LargeBlocksTest {
     void theBlockIsDecidedAfterEachNodeHasCrashedBetweenTwoSlices() {
         atFirstPause =
                 node -> {
+                    // If the proposal were lost too, a later leader could rightly propose no
+                    // payments.
+                    network.links().shutDown(node);
                     node.crash();
                     network.start(node);
                 };

@@ -26,4 +26,12 @@ public sealed interface Message
     default String name() {
         return getClass().getSimpleName();
     }
+
+    /** Whether consensus resends this until its height is decided, so that a queue needs only one copy. */
+    default boolean repeatsUntilDecided() {
+        return this instanceof ConsensusMessage.BlockVote
+                || this instanceof ConsensusMessage.BlockProposal
+                || this instanceof ConsensusMessage.BlockCommit
+                || this instanceof ExtensionMessage.CompactProposal;
+    }
 }

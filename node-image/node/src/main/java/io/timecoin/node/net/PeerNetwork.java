@@ -15,9 +15,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
-import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.Encoding;
-import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.IOException;
@@ -140,7 +138,7 @@ public final class PeerNetwork {
     }
 
     private static void send(PeerConnection peer, Message message, byte[] line, int receivers) {
-        if (isResent(message) && peer.hasQueued(line)) {
+        if (message.repeatsUntilDecided() && peer.hasQueued(line)) {
             return;
         }
         if (receivers == 1) {
@@ -148,14 +146,6 @@ public final class PeerNetwork {
         } else {
             peer.sendShared(line);
         }
-    }
-
-    /** Consensus resends these until the height is decided. */
-    private static boolean isResent(Message message) {
-        return message instanceof ConsensusMessage.BlockVote
-                || message instanceof ConsensusMessage.BlockProposal
-                || message instanceof ConsensusMessage.BlockCommit
-                || message instanceof ExtensionMessage.CompactProposal;
     }
 
     /** Queues a message for several peers, serializing it once per encoding. */
