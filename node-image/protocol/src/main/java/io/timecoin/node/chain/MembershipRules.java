@@ -58,7 +58,7 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
         if (!admission.admits(tier)) {
             return Optional.of("this network admits no masternodes of the tier " + tier.wireName());
         }
-        return value >= 0 && value >= tier.collateral()
+        return value >= tier.collateral()
                 ? Optional.empty()
                 : Optional.of(
                         "the tier %s needs %d TIME as collateral, and the output holds %d units"

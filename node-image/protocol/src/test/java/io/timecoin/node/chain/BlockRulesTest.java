@@ -186,6 +186,41 @@ class BlockRulesTest {
                 Violation.WRONG_REWARDS);
     }
 
+    @Test
+    void aBlockOfExactlyTheSizeLimitIsNotTooLarge() {
+        int room = (int) (BlockRules.MAX_BLOCK_BYTES - Bincode.size(padded(0)));
+
+        assertRefused(padded(room), Violation.WRONG_COINBASE);
+        assertRefused(padded(room + 1), Violation.TOO_LARGE);
+    }
+
+    @Test
+    void aBodyMustBeTheOneThatItsHeaderCommitsTo() {
+        List<Transaction> more = List.of(NEXT.transactions().getFirst(), empty(1));
+
+        assertThat(BlockRules.faultOfBody(NEXT)).isEmpty();
+        assertThat(BlockRules.faultOfBody(new Block(NEXT.header(), more, NEXT.masternodeRewards())))
+                .contains("its transactions do not match its Merkle root");
+        assertThat(BlockRules.faultOfBody(new Block(NEXT.header(), NEXT.transactions(), NEXT.masternodeRewards().reversed())))
+                .contains("its list of rewards does not match its coinbase");
+    }
+
+    @Test
+    void aBodyThatRepeatsItsLastTransactionIsRefusedAlthoughItsMerkleRootMatches() {
+        Transaction coinbase = NEXT.transactions().getFirst();
+        Block repeating = withTransactions(List.of(coinbase, empty(1), empty(2), empty(2)));
+
+        assertThat(repeating.hash()).isEqualTo(withTransactions(List.of(coinbase, empty(1), empty(2))).hash());
+        assertThat(BlockRules.faultOfBody(repeating)).contains("it carries a transaction twice");
+    }
+
+    @Test
+    void aBodyMustFitTheRuleSetThatItsHeaderNames() {
+        assertThat(BlockRules.faultOfBody(withVersion(99))).contains("its rule set 99 needs a later release");
+        assertThat(BlockRules.faultOfBody(withVersion(RuleSet.THIRD.number())))
+                .as("without a commitment to the membership").isPresent();
+    }
+
     private static BlockVerdict check(Block block) {
         return check(STATE, block);
     }
@@ -225,5 +260,18 @@ class BlockRulesTest {
                         header.blockReward()),
                 transactions,
                 NEXT.masternodeRewards());
+    }
+
+    private static Block withVersion(int version) {
+        BlockHeader header = NEXT.header();
+        return withHeader(new BlockHeader(version, header.height(), header.previousHash(), header.merkleRoot(), header.timestamp(), header.blockReward()));
+    }
+
+    private static Block padded(int bytes) {
+        return withTransactions(List.of(new Transaction(1, List.of(), List.of(new TxOutput(0, Bytes.of(new byte[bytes]))), 0, 0)));
+    }
+
+    private static Transaction empty(long timestamp) {
+        return new Transaction(1, List.of(), List.of(), 0, timestamp);
     }
 }

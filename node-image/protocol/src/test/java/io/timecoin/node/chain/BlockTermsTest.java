@@ -1,5 +1,6 @@
 package io.timecoin.node.chain;
 
+import io.timecoin.node.crypto.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Ed25519;
@@ -95,6 +96,30 @@ class BlockTermsTest {
         assertThat(violation(five, RuleSet.THIRD, unseating)).isEmpty();
         assertThat(violation(five, RuleSet.SECOND, unseating))
                 .contains(BlockVerdict.Violation.WRONG_MOTION);
+    }
+
+    @Test
+    void onlyABlockOfTheThirdRulesNamesItsMembership() {
+        assertThat(BlockTerms.membershipOf(block(OPEN, new BlockTerms(RuleSet.THIRD))))
+                .contains(Membership.genesis(OPEN.memberSet()).hash());
+        assertThat(BlockTerms.membershipOf(block(OPEN, REMOVAL))).isEmpty();
+    }
+
+    @Test
+    void aCoinbaseWithoutOutputsStatesNoMotion() {
+        Transaction coinbase = new Transaction(1, List.of(), List.of(), 0, 0);
+
+        assertThat(BlockTerms.of(new Block(block(OPEN, REMOVAL).header(), List.of(coinbase), List.of())))
+                .contains(new BlockTerms(RuleSet.SECOND));
+    }
+
+    @Test
+    void everyOutputOfACoinbaseButItsCommitmentCanBeSpent() {
+        TxOutput commitment = block(OPEN, new BlockTerms(RuleSet.THIRD)).transactions().getFirst().outputs().getLast();
+        List<TxOutput> outputs = List.of(new TxOutput(1, commitment.scriptPubkey()), new TxOutput(0, Bytes.utf8("owner")), commitment);
+
+        assertThat(Utxo.createdBy(new Transaction(1, List.of(), outputs, 0, 0)))
+                .extracting(utxo -> utxo.outpoint().vout()).containsExactly(0, 1);
     }
 
     private static Genesis open(List<Member> members) {

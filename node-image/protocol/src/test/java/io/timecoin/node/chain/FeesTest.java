@@ -21,4 +21,9 @@ class FeesTest {
         assertThat(Fees.sum(List.of(Long.MAX_VALUE, Long.MAX_VALUE, 3L), Long::longValue))
                 .isEmpty();
     }
+
+    @Test
+    void aNegativeAmountDoesNotReduceASum() {
+        assertThat(Fees.sum(List.of(5L, -1L), Long::longValue)).isEmpty();
+    }
 }

@@ -1,5 +1,7 @@
 package io.timecoin.node.chain;
 
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.SignatureVerifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.TransactionVerdict.Invalid;
@@ -130,6 +132,27 @@ class MembershipRulesTest {
                                                         TIME),
                                                 only(collateral))))
                 .isEqualTo(Violation.NOT_THE_OWNER);
+    }
+
+    @Test
+    void aKeyThatAnyoneCanSignForDoesNotJoin() {
+        SignatureVerifier lenient = (_, _, _) -> true;
+        PublicKey neutralPoint = PublicKey.fromHex("01" + "00".repeat(31));
+        Member weak = new Member(neutralPoint, MasternodeTier.FREE, address(owner).toString(), "new-0");
+        Bytes script = MembershipRecord.join(weak, address(owner), CHAIN, COIN, masternode).toScript();
+        MembershipRules rules = new MembershipRules(NetworkType.TESTNET, AdmissionRule.FREE);
+
+        assertThat(rules.areSigned(transaction(owner, COIN, join(MasternodeTier.FREE).toScript(), 0), CHAIN, lenient)).isTrue();
+        assertThat(rules.areSigned(transaction(owner, COIN, script, 0), CHAIN, lenient)).isFalse();
+    }
+
+    @Test
+    void collateralBelongsToTheAccountOfItsOwner() {
+        Bytes account = Bytes.utf8(address(owner).toString());
+
+        assertThat(OutputOwner.account(join(MasternodeTier.BRONZE).toScript())).isEqualTo(account);
+        assertThat(OutputOwner.account(account)).isEqualTo(account);
+        assertThat(OutputOwner.account(leave().toScript())).isEqualTo(leave().toScript());
     }
 
     private MembershipRecord join(MasternodeTier tier) {

@@ -1,5 +1,6 @@
 package io.timecoin.node.chain;
 
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -191,6 +192,63 @@ class TransactionRulesTest {
         assertThat(verdict instanceof Valid).as("%s", verdict).isEqualTo(isValid);
     }
 
+    @Test
+    void inputsWhoseSumWrapsAreRefused() {
+        List<OutPoint> coins = List.of(coin(1, alice, Long.MAX_VALUE), coin(2, alice, 1));
+
+        assertThat(violation(signed(alice, spend(coins, TIME)))).isEqualTo(Violation.SUM_TOO_LARGE);
+    }
+
+    @Test
+    void anOutputIsEmptyOrAtLeastTheDustLimit() {
+        List<OutPoint> coins = List.of(coin(1, alice, TIME));
+
+        assertThat(check(signed(alice, spend(coins, 0, Fees.DUST)))).isInstanceOf(Valid.class);
+        assertThat(violation(signed(alice, spend(coins, 1)))).isEqualTo(Violation.DUST_OUTPUT);
+        assertThat(violation(signed(alice, spend(coins, Fees.DUST - 1)))).isEqualTo(Violation.DUST_OUTPUT);
+    }
+
+    @Test
+    void exactlyTheMinimumFeeIsEnough() {
+        List<OutPoint> coins = List.of(coin(1, alice, TIME));
+
+        assertThat(check(signed(alice, spend(coins, TIME - Fees.MINIMUM)))).isInstanceOf(Valid.class);
+        assertThat(violation(signed(alice, spend(coins, TIME - Fees.MINIMUM + 1)))).isEqualTo(Violation.FEE_BELOW_MINIMUM);
+    }
+
+    @Test
+    void aTransactionOfExactlyTheSizeLimitIsNotTooLarge() {
+        OutPoint coin = coin(1, alice, TIME);
+        int room = (int) (TransactionRules.MAX_BYTES - Bincode.size(pay(coin, "")));
+
+        assertThat(violation(pay(coin, "x".repeat(room)))).isEqualTo(Violation.UNSIGNED);
+        assertThat(violation(pay(coin, "x".repeat(room + 1)))).isEqualTo(Violation.TOO_LARGE);
+    }
+
+    @Test
+    void aScriptThatIsNoProofNeitherSignsNorOwns() {
+        Transaction bare = spend(List.of(coin(1, alice, TIME)), TIME / 2);
+
+        assertThat(rules.faultOfSignatures(bare)).isPresent();
+        assertThat(spendsForeign(bare)).isTrue();
+    }
+
+    @Test
+    void onlyAKnownOutputOfAnotherKeyIsForeign() {
+        OutPoint unknown = new OutPoint(Hash.ZERO, 7);
+        Transaction bare = spend(List.of(unknown, coin(1, alice, TIME)), TIME / 2);
+
+        assertThat(spendsForeign(signed(alice, bare))).isFalse();
+        assertThat(spendsForeign(signed(bob, bare))).isTrue();
+    }
+
+    @Test
+    void signingNeedsOneOwnerForEachInput() {
+        Transaction bare = spend(List.of(coin(1, alice, TIME)), TIME / 2);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> SpendProof.sign(CHAIN, bare, List.of(alice, bob)));
+    }
+
     private TransactionVerdict check(Transaction transaction) {
         return rules.check(transaction, outpoint -> Optional.ofNullable(unspent.get(outpoint)));
     }
@@ -243,5 +301,9 @@ class TransactionRulesTest {
 
     private static Stream<JsonNode> fees() {
         return Vectors.list("rewards_and_fees.json", "fees");
+    }
+
+    private boolean spendsForeign(Transaction transaction) {
+        return rules.spendsForeign(transaction, outpoint -> Optional.ofNullable(unspent.get(outpoint)));
     }
 }

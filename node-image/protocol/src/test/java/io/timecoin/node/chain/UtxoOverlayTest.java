@@ -1,5 +1,7 @@
 package io.timecoin.node.chain;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Bytes;
@@ -95,6 +97,19 @@ class UtxoOverlayTest {
         assertThat(overlay.find(COIN.outpoint())).isEmpty();
         stored.clear();
         overlay.clear();
+        assertThat(overlay.find(COIN.outpoint())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClearedChangeNoLongerHidesTheBaseSet(boolean wasLookedUp) {
+        overlay.apply(List.of(new UtxoChange.Created(COIN)));
+        if (wasLookedUp) {
+            assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+        }
+
+        overlay.clear();
+
         assertThat(overlay.find(COIN.outpoint())).isEmpty();
     }
 }

@@ -1,5 +1,8 @@
 package io.timecoin.node.masternode;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,6 +31,34 @@ class MemberSetTest {
             assertThat(members.leader(tip, height + 1, 1))
                     .isEqualTo(members.members().get((index + 1) % candidates));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 0, 1", "2, 2, 0, 1", "3, 2, 0, 2", "4, 3, 1, 2", "5, 4, 1, 2", "6, 4, 1, 3", "7, 5, 2, 3", "100, 67, 33, 34"})
+    void aQuorumIsTwoThirdsAndFewerThanAThirdMayBeFaulty(int size, int quorum, int faulty, int honestWitness) {
+        MemberSet members = of(size);
+
+        assertThat(members.quorum()).isEqualTo(quorum);
+        assertThat(members.faulty()).isEqualTo(faulty);
+        assertThat(members.honestWitness()).isEqualTo(honestWitness);
+    }
+
+    @Test
+    void exactlyItsMembersAreFound() {
+        List<Member> all = of(9).members();
+        MemberSet members = new MemberSet(all.subList(1, 8));
+
+        assertThat(members.members()).allSatisfy(member -> assertThat(members.find(member.publicKey())).contains(member));
+        assertThat(members.contains(all.getFirst().publicKey())).isFalse();
+        assertThat(members.contains(all.getLast().publicKey())).isFalse();
+    }
+
+    @Test
+    void aSetIsNotEmptyAndHasEachKeyOnce() {
+        Member member = of(1).members().getFirst();
+
+        assertThatIllegalArgumentException().isThrownBy(() -> new MemberSet(List.of()));
+        assertThatIllegalArgumentException().isThrownBy(() -> new MemberSet(List.of(member, member)));
     }
 
     private static MemberSet of(int size) {
