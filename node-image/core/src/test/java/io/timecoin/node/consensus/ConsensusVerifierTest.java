@@ -1,5 +1,7 @@
 package io.timecoin.node.consensus;
 
+import java.util.ArrayList;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CommitCertificate;
@@ -176,6 +178,43 @@ class ConsensusVerifierTest {
                 .contains(Refusal.NO_QUORUM);
         assertThat(refusal(verifier.verify(certificate(prevotes(0, block, 3)))))
                 .contains(Refusal.BAD_SIGNATURE);
+    }
+
+    @Test
+    void aCertificateOfNilOrInTheRoundOfRecoveriesDecidesNothing() {
+        List<CommitSignature> ofNil = network.signers.stream()
+                .map(signer -> new CommitSignature(signer.publicKey(), TestNetwork.precommit(context, 0, Optional.empty(), signer).signature()))
+                .toList();
+
+        assertThat(refusal(verifier.verify(new CommitCertificate(1, 0, Hash.ZERO, Hash.ZERO, ofNil)))).contains(Refusal.MALFORMED);
+        assertThat(refusal(verifier.verify(signed(RecoveryId.ROUND, VoteStep.PRECOMMIT, vote.choice())))).contains(Refusal.NO_QUORUM);
+    }
+
+    @Test
+    void witnessesAreEnoughKnownVotersToIncludeAnHonestOne() {
+        Vote outsiders = TestNetwork.precommit(context, 0, Optional.of(block), network.signatures.signer("outsider"));
+
+        assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders))))).contains(Refusal.NO_QUORUM);
+        assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders, precommits(2).getLast()))))).isEmpty();
+    }
+
+    @Test
+    void aProposedBlockHasTheHeightOfItsProposal() {
+        Block higher = TestNetwork.block(network.context(2, context.previousHash()), "a");
+
+        assertThat(refusal(verifier.verify(network.proposal(context, 0, higher)))).contains(Refusal.WRONG_BLOCK);
+    }
+
+    @Test
+    void aProofOfLockHasNoPrecommitsAndNoVotesOfOutsiders() {
+        List<Vote> precommits = network.signers.stream()
+                .map(signer -> TestNetwork.vote(context, 0, VoteStep.PRECOMMIT, VoteTarget.prevote(block.hash()), signer))
+                .toList();
+        List<Vote> padded = new ArrayList<>(prevotes(0, block, 2));
+        padded.add(TestNetwork.prevote(context, 0, Optional.of(block), network.signatures.signer("outsider")));
+
+        assertThat(refusal(verifier.verify(justified(1, 0, precommits)))).contains(Refusal.BAD_JUSTIFICATION);
+        assertThat(refusal(verifier.verify(justified(1, 0, padded)))).contains(Refusal.BAD_JUSTIFICATION);
     }
 
     private Vote altered(int round, VoteStep phase, Optional<Hash> hash, Hash utxo) {
