@@ -9,12 +9,17 @@ import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A faulty member cannot make a node use unbounded memory or double-sign. */
 class ConsensusBoundsTest {
@@ -87,6 +92,63 @@ class ConsensusBoundsTest {
         assertThat(timeouts.atInterval(Duration.ofMinutes(10)).of(Kind.PROPOSE, 0))
                 .isEqualTo(Duration.ofSeconds(8));
         assertThat(timeouts.of(Kind.RESEND, 9)).isEqualTo(Duration.ofMillis(500));
+    }
+
+    @Test
+    void aKeyRefusesToSignAgainWhatItSignedBeforeARestart() {
+        Signer signer = network.signers.getFirst();
+        Block block = TestNetwork.block(context, "a");
+        List<Vote> signed =
+                List.of(
+                        TestNetwork.precommit(context, 3, Optional.empty(), signer),
+                        TestNetwork.prevote(context, 3, Optional.empty(), signer));
+        OwnMessages own = new OwnMessages(context, signer);
+
+        own.restore(
+                new ConsensusRecord(
+                        1,
+                        3,
+                        ConsensusStep.PRECOMMIT,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        signed));
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> own.vote(3, VoteStep.PRECOMMIT, VoteTarget.NIL));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> own.propose(3, block, OptionalInt.empty(), List.of()));
+    }
+
+    @Test
+    void ownProposalsOfTheLastTwoRoundsAreKept() {
+        OwnMessages own = new OwnMessages(context, network.signers.getFirst());
+
+        for (int round = 0; round < 3; round++) {
+            own.propose(round, TestNetwork.block(context, "a"), OptionalInt.empty(), List.of());
+        }
+
+        assertThat(own.proposals()).extracting(Proposal::round).containsExactly(1, 2);
+        assertThat(own.hasProposed(3)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theRoundsThatOneMemberVotesInDisplaceNoVoteOfAnother(VoteStep phase) {
+        HeightVotes votes = new HeightVotes(2);
+        Signer honest = network.signers.getFirst();
+        Signer liar = network.signers.getLast();
+        votes.add(Verified.trusted(TestNetwork.vote(context, 1, phase, VoteTarget.NIL, honest)));
+        for (int round = 1; round <= 3; round++) {
+            votes.add(
+                    Verified.trusted(
+                            TestNetwork.vote(context, round, phase, VoteTarget.NIL, liar)));
+        }
+
+        votes.add(Verified.trusted(TestNetwork.vote(context, 4, phase, VoteTarget.NIL, honest)));
+
+        assertThat(votes.of(1).voters()).containsOnlyKeys(honest.publicKey());
     }
 
     private Verified<Proposal> proposal(int round) {

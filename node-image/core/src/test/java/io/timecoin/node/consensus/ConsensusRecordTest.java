@@ -98,6 +98,14 @@ class ConsensusRecordTest {
         }
     }
 
+    @Test
+    void aRecordShorterThanItsChecksumIsRefusedInWords() {
+        assertThat(ConsensusRecord.fromBytes(Bytes.EMPTY))
+                .isEqualTo(
+                        new ReadResult.Corrupt(
+                                "the consensus record is damaged: it is shorter than its checksum"));
+    }
+
     private static Bytes withChecksum(Bytes content) {
         return Bytes.fromHex(content.toHex() + Sha256.hash(content).toHex());
     }

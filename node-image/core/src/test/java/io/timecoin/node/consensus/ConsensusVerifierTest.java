@@ -1,7 +1,5 @@
 package io.timecoin.node.consensus;
 
-import java.util.ArrayList;
-import io.timecoin.node.certificate.commit.RecoveryId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CommitCertificate;
@@ -9,6 +7,7 @@ import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.ConsensusVerifier;
 import io.timecoin.node.certificate.commit.HeightContext;
 import io.timecoin.node.certificate.commit.Proposal;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Refusal;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Verified;
@@ -21,6 +20,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -182,39 +182,78 @@ class ConsensusVerifierTest {
 
     @Test
     void aCertificateOfNilOrInTheRoundOfRecoveriesDecidesNothing() {
-        List<CommitSignature> ofNil = network.signers.stream()
-                .map(signer -> new CommitSignature(signer.publicKey(), TestNetwork.precommit(context, 0, Optional.empty(), signer).signature()))
-                .toList();
+        List<CommitSignature> ofNil =
+                network.signers.stream()
+                        .map(signer ->
+                                new CommitSignature(
+                                        signer.publicKey(),
+                                        TestNetwork.precommit(context, 0, Optional.empty(), signer)
+                                                .signature()))
+                        .toList();
 
-        assertThat(refusal(verifier.verify(new CommitCertificate(1, 0, Hash.ZERO, Hash.ZERO, ofNil)))).contains(Refusal.MALFORMED);
-        assertThat(refusal(verifier.verify(signed(RecoveryId.ROUND, VoteStep.PRECOMMIT, vote.choice())))).contains(Refusal.NO_QUORUM);
+        assertThat(
+                        refusal(
+                                verifier.verify(
+                                        new CommitCertificate(1, 0, Hash.ZERO, Hash.ZERO, ofNil))))
+                .contains(Refusal.MALFORMED);
+        assertThat(
+                        refusal(
+                                verifier.verify(
+                                        signed(
+                                                RecoveryId.ROUND,
+                                                VoteStep.PRECOMMIT,
+                                                vote.choice()))))
+                .contains(Refusal.NO_QUORUM);
     }
 
     @Test
     void witnessesAreEnoughKnownVotersToIncludeAnHonestOne() {
-        Vote outsiders = TestNetwork.precommit(context, 0, Optional.of(block), network.signatures.signer("outsider"));
+        Vote outsiders =
+                TestNetwork.precommit(
+                        context, 0, Optional.of(block), network.signatures.signer("outsider"));
 
-        assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders))))).contains(Refusal.NO_QUORUM);
-        assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders, precommits(2).getLast()))))).isEmpty();
+        assertThat(refusal(verifier.verifyWitnesses(certificate(List.of(vote, outsiders)))))
+                .contains(Refusal.NO_QUORUM);
+        assertThat(
+                        refusal(
+                                verifier.verifyWitnesses(
+                                        certificate(
+                                                List.of(
+                                                        vote,
+                                                        outsiders,
+                                                        precommits(2).getLast())))))
+                .isEmpty();
     }
 
     @Test
     void aProposedBlockHasTheHeightOfItsProposal() {
         Block higher = TestNetwork.block(network.context(2, context.previousHash()), "a");
 
-        assertThat(refusal(verifier.verify(network.proposal(context, 0, higher)))).contains(Refusal.WRONG_BLOCK);
+        assertThat(refusal(verifier.verify(network.proposal(context, 0, higher))))
+                .contains(Refusal.WRONG_BLOCK);
     }
 
     @Test
     void aProofOfLockHasNoPrecommitsAndNoVotesOfOutsiders() {
-        List<Vote> precommits = network.signers.stream()
-                .map(signer -> TestNetwork.vote(context, 0, VoteStep.PRECOMMIT, VoteTarget.prevote(block.hash()), signer))
-                .toList();
+        List<Vote> precommits =
+                network.signers.stream()
+                        .map(signer ->
+                                TestNetwork.vote(
+                                        context,
+                                        0,
+                                        VoteStep.PRECOMMIT,
+                                        VoteTarget.prevote(block.hash()),
+                                        signer))
+                        .toList();
         List<Vote> padded = new ArrayList<>(prevotes(0, block, 2));
-        padded.add(TestNetwork.prevote(context, 0, Optional.of(block), network.signatures.signer("outsider")));
+        padded.add(
+                TestNetwork.prevote(
+                        context, 0, Optional.of(block), network.signatures.signer("outsider")));
 
-        assertThat(refusal(verifier.verify(justified(1, 0, precommits)))).contains(Refusal.BAD_JUSTIFICATION);
-        assertThat(refusal(verifier.verify(justified(1, 0, padded)))).contains(Refusal.BAD_JUSTIFICATION);
+        assertThat(refusal(verifier.verify(justified(1, 0, precommits))))
+                .contains(Refusal.BAD_JUSTIFICATION);
+        assertThat(refusal(verifier.verify(justified(1, 0, padded))))
+                .contains(Refusal.BAD_JUSTIFICATION);
     }
 
     private Vote altered(int round, VoteStep phase, Optional<Hash> hash, Hash utxo) {

@@ -3,12 +3,17 @@ package io.timecoin.node.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.certificate.commit.VoteStep;
+import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** Tests missing blocks, resends, evidence, certificates and restarts within a height. */
@@ -203,5 +208,173 @@ class HeightConsensusTest extends OneHeight {
                 .contains(
                         new ConsensusEffect.Decided(
                                 block, certificate(block, leader, second, third)));
+    }
+
+    @Test
+    void aKeyThatIsNoVoterSignsNothing() {
+        assertThat(votes(propose(opened(network.signatures.signer("outsider")), 0, block)))
+                .isEmpty();
+    }
+
+    @Test
+    void aRecordOfAnotherHeightIsRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> restarted(fourth, ConsensusRecord.committed(7)));
+    }
+
+    @Test
+    void aLockOutlivesARestart() {
+        HeightConsensus before = lockedInRoundZero(fourth);
+        nextRoundOnNil(before, 0);
+        HeightConsensus after = restarted(fourth, persisted(timeout(before, 1, Kind.PROPOSE)));
+        open(after);
+        assertThat(after.block(block.hash())).contains(block);
+        nextRoundOnNil(after, 1);
+
+        assertThat(votes(propose(after, 2, other)))
+                .containsExactly(TestNetwork.prevote(context, 2, Optional.empty(), fourth));
+    }
+
+    @Test
+    void aLeaderThatRestartsRepeatsItsProposalAndMakesNoOther() {
+        List<ConsensusEffect> first = opened(leader).step(new ConsensusEvent.BlockBuilt(block));
+        HeightConsensus after = restarted(leader, persisted(first));
+
+        List<ConsensusEffect> effects = open(after);
+
+        assertThat(proposals(effects)).isEqualTo(proposals(first));
+        assertThat(effects).contains(new ConsensusEffect.CheckBlock(block));
+        assertThat(armed(effects)).containsExactly(Kind.RESEND, Kind.PROPOSE);
+        assertThat(after.step(new ConsensusEvent.BlockBuilt(other))).isEmpty();
+    }
+
+    @Test
+    void aVoteFromBeforeARestartCountsTowardsTheQuorum() {
+        HeightConsensus after =
+                restarted(fourth, persisted(timeout(opened(fourth), 0, Kind.PROPOSE)));
+        open(after);
+        prevote(after, 0, Optional.empty(), leader);
+
+        assertThat(votes(prevote(after, 0, Optional.empty(), second)))
+                .containsExactly(TestNetwork.precommit(context, 0, Optional.empty(), fourth));
+    }
+
+    @Test
+    void aDecidedHeightSignsNothing() {
+        HeightConsensus node = opened(fourth);
+        HeightConsensus leading = opened(leader);
+        for (HeightConsensus deciding : List.of(node, leading)) {
+            certified(deciding, certificate(block, second, third, fourth));
+            deciding.step(new ConsensusEvent.BlockFetched(block));
+            checked(deciding, block);
+        }
+
+        assertThat(node.step(new ConsensusEvent.LeaderAbsent(0))).isEmpty();
+        assertThat(leading.step(new ConsensusEvent.BlockBuilt(other))).isEmpty();
+        assertThat(node.decision())
+                .contains(new CertifiedBlock(block, certificate(block, second, third, fourth)));
+    }
+
+    @Test
+    void onlyANewPrecommitOfTheSameRoundBlockAndStateJoinsTheCertificate() {
+        HeightConsensus node = decided();
+        VoteTarget decided = new VoteTarget(Optional.of(block.hash()), TestNetwork.utxo(block));
+
+        List<Vote> unfit =
+                List.of(
+                        TestNetwork.vote(context, 0, VoteStep.PREVOTE, decided, third),
+                        TestNetwork.vote(context, 1, VoteStep.PRECOMMIT, decided, third),
+                        TestNetwork.vote(
+                                context,
+                                0,
+                                VoteStep.PRECOMMIT,
+                                new VoteTarget(Optional.of(other.hash()), decided.utxo()),
+                                third),
+                        TestNetwork.vote(
+                                context,
+                                0,
+                                VoteStep.PRECOMMIT,
+                                new VoteTarget(decided.block(), TestNetwork.utxo(other)),
+                                third),
+                        TestNetwork.vote(context, 0, VoteStep.PRECOMMIT, decided, leader),
+                        TestNetwork.vote(context, 0, VoteStep.PRECOMMIT, decided, second),
+                        TestNetwork.vote(context, 0, VoteStep.PRECOMMIT, decided, fourth));
+
+        assertThat(unfit)
+                .flatMap(vote -> receive(node, vote))
+                .noneMatch(ConsensusEffect.CertificateExtended.class::isInstance);
+    }
+
+    @Test
+    void anotherCertificateOfTheBlockAddsItsSignaturesOnlyFromTheSameRound() {
+        HeightConsensus node = decided();
+        CommitCertificate same = certificate(block, leader, second, third);
+
+        assertThat(
+                        certified(
+                                node,
+                                new CommitCertificate(
+                                        same.height(),
+                                        1,
+                                        same.block(),
+                                        same.utxo(),
+                                        same.signatures())))
+                .isEmpty();
+        assertThat(certified(node, same))
+                .containsExactly(
+                        new ConsensusEffect.CertificateExtended(
+                                certificate(block, leader, second, third, fourth)));
+    }
+
+    @Test
+    void aCertificateThatDiffersOnlyInItsBlockOrOnlyInItsStateHaltsTheNode() {
+        List<CommitCertificate> conflicting =
+                List.of(
+                        new CommitCertificate(
+                                1, 0, other.hash(), TestNetwork.utxo(block), List.of()),
+                        new CommitCertificate(
+                                1, 0, block.hash(), TestNetwork.utxo(other), List.of()));
+
+        assertThat(conflicting)
+                .flatMap(certificate -> certified(decided(), certificate))
+                .hasSize(2)
+                .hasOnlyElementsOfType(ConsensusEffect.Halted.class);
+    }
+
+    @Test
+    void aRepeatedVoteIsNoEvidenceButAProposalWithAnotherValidRoundIs() {
+        HeightConsensus node = opened(fourth);
+        prevote(node, 0, Optional.of(block), leader);
+        receive(node, network.proposal(context, 1, block));
+
+        assertThat(evidence(prevote(node, 0, Optional.of(block), leader))).isEmpty();
+        assertThat(
+                        evidence(
+                                receive(
+                                        node,
+                                        TestNetwork.proposal(
+                                                context,
+                                                1,
+                                                block,
+                                                OptionalInt.of(0),
+                                                List.of(),
+                                                second))))
+                .hasSize(1);
+    }
+
+    @Test
+    void aBlockIsKeptOnlyIfItWasProposedFirstOrRequested() {
+        HeightConsensus node = opened(fourth);
+        propose(node, 0, block);
+
+        receive(node, network.proposal(context, 0, other));
+        node.step(new ConsensusEvent.BlockFetched(other));
+
+        assertThat(node.block(other.hash())).isEmpty();
+    }
+
+    private HeightConsensus restarted(Signer signer, ConsensusRecord record) {
+        return new HeightConsensus(
+                context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record));
     }
 }

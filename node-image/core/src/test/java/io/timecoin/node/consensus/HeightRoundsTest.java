@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests each round rule in isolation. Line numbers refer to Algorithm 1 of arXiv 1807.04938. */
 class HeightRoundsTest extends OneHeight {
@@ -195,5 +197,116 @@ class HeightRoundsTest extends OneHeight {
         prevote(node, 0, Optional.of(block), second);
         assertThat(votes(prevote(node, 0, Optional.of(block), third)))
                 .containsExactly(TestNetwork.precommit(context, 0, Optional.of(block), fourth));
+    }
+
+    @ParameterizedTest(name = "a quorum in round {0}")
+    @CsvSource({"0, false", "1, true"})
+    void aLockOfRoundOneYieldsToNoOlderQuorum(int validRound, boolean yields) { // line 29
+        HeightConsensus node = opened(fourth);
+        nextRoundOnNil(node, 0);
+        propose(node, 1, block);
+        prevote(node, 1, Optional.of(block), leader);
+        prevote(node, 1, Optional.of(block), second);
+        nextRoundOnNil(node, 1);
+        Proposal proposal =
+                TestNetwork.proposal(
+                        context, 2, other, OptionalInt.of(validRound), List.of(), third);
+
+        assertThat(votes(receiveAndCheck(node, proposal)))
+                .containsExactly(
+                        TestNetwork.prevote(
+                                context, 2, Optional.of(other).filter(_ -> yields), fourth));
+    }
+
+    @Test
+    void aLockedNodeVotesForItsBlockAgainInALaterRound() { // lines 23 and 36
+        HeightConsensus node = lockedInRoundZero(fourth);
+        nextRoundOnNil(node, 0);
+
+        assertThat(votes(propose(node, 1, block)))
+                .containsExactly(TestNetwork.prevote(context, 1, Optional.of(block), fourth));
+        prevote(node, 1, Optional.of(block), leader);
+        assertThat(persisted(prevote(node, 1, Optional.of(block), second)).locked())
+                .contains(new ConsensusRecord.Lock(1, block.hash()));
+    }
+
+    @Test
+    void aQuorumThatComesAfterANilPrecommitIsNotPrecommitted() { // lines 37 and 42
+        HeightConsensus node = opened(fourth);
+        propose(node, 0, block);
+        prevote(node, 0, Optional.of(block), leader);
+        timeout(node, 0, Kind.PREVOTE);
+
+        assertThat(votes(prevote(node, 0, Optional.of(block), second))).isEmpty();
+        assertThat(votes(timeout(node, 0, Kind.PREVOTE))).isEmpty();
+    }
+
+    @Test
+    void aQuorumThatComesBeforeTheOwnPrevoteIsPrecommittedAfterIt() { // line 36
+        HeightConsensus node = opened(fourth);
+        List.of(leader, second, third)
+                .forEach(voter -> prevote(node, 0, Optional.of(block), voter));
+        node.step(new ConsensusEvent.BlockFetched(block));
+
+        assertThat(votes(checked(node, block))).isEmpty();
+        assertThat(votes(timeout(node, 0, Kind.PROPOSE)))
+                .endsWith(TestNetwork.precommit(context, 0, Optional.of(block), fourth));
+    }
+
+    @Test
+    void aTimeoutOfAnotherRoundOrHeightDoesNothing() { // lines 57, 61 and 65
+        HeightConsensus node = node(fourth);
+        assertThat(timeout(node, 0, Kind.PRECOMMIT)).isEmpty();
+        open(node);
+        nextRoundOnNil(node, 0);
+
+        assertThat(timeout(node, 0, Kind.PROPOSE)).isEmpty();
+        assertThat(
+                        node.step(
+                                new ConsensusEvent.TimeoutFired(
+                                        new ConsensusTimeout(2, 1, Kind.PROPOSE))))
+                .isEmpty();
+        timeout(node, 1, Kind.PROPOSE);
+        assertThat(timeout(node, 0, Kind.PREVOTE)).isEmpty();
+        assertThat(timeout(node, 0, Kind.PRECOMMIT)).isEmpty();
+        assertThat(node.round()).isOne();
+    }
+
+    @Test
+    void onlyTheLeaderProposesAndOnlyOnceAndBeforeItsPrevote() { // line 18
+        ConsensusEvent built = new ConsensusEvent.BlockBuilt(other);
+        HeightConsensus proposed = opened(leader);
+        proposed.step(new ConsensusEvent.BlockBuilt(block));
+        HeightConsensus late = opened(leader);
+        timeout(late, 0, Kind.PROPOSE);
+
+        assertThat(List.of(opened(fourth), proposed, late))
+                .allMatch(node -> node.step(built).isEmpty());
+    }
+
+    @Test
+    void anOpposedBlockThatAnEarlierQuorumPrevotedGetsAPrevote() {
+        HeightConsensus node = opened(fourth);
+        nextRoundOnNil(node, 0);
+        receive(
+                node,
+                TestNetwork.proposal(context, 1, block, OptionalInt.of(0), List.of(), second));
+
+        assertThat(
+                        votes(
+                                node.step(
+                                        new ConsensusEvent.BlockChecked(
+                                                block.hash(),
+                                                new Validity.Opposed(TestNetwork.utxo(block))))))
+                .containsExactly(TestNetwork.prevote(context, 1, Optional.of(block), fourth));
+    }
+
+    @Test
+    void aVerdictThatNobodyAskedForMakesNoBlockValid() {
+        HeightConsensus node = opened(fourth);
+        checked(node, block);
+
+        assertThat(receive(node, network.proposal(context, 0, block)))
+                .containsExactly(new ConsensusEffect.CheckBlock(block));
     }
 }

@@ -45,6 +45,29 @@ class WithheldPrevotesTest extends OneHeight {
         assertThat(votes(prevote(node, 1, Optional.of(block), second))).isEmpty();
     }
 
+    @Test
+    void aConflictingPrecommitCompletesNoQuorum() {
+        HeightConsensus node = inRoundOne();
+        prevote(node, 1, Optional.of(block), second);
+        prevote(node, 1, Optional.of(block), third);
+        precommit(node, 1, Optional.empty(), leader);
+        precommit(node, 1, Optional.of(block), second);
+
+        precommit(node, 1, Optional.of(block), leader);
+
+        assertThat(node.certificate()).isEmpty();
+    }
+
+    @Test
+    void aConflictingPrevoteForNilCompletesNoQuorum() {
+        HeightConsensus node = inRoundOne();
+        prevote(node, 1, Optional.of(block), leader);
+        prevote(node, 1, Optional.empty(), second);
+        prevote(node, 1, Optional.empty(), third);
+
+        assertThat(votes(prevote(node, 1, Optional.empty(), leader))).isEmpty();
+    }
+
     /** Returns a node that has prevoted the block in round 1. */
     private HeightConsensus inRoundOne() {
         HeightConsensus node = opened(fourth);
