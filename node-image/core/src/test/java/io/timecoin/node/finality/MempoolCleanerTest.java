@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -25,10 +26,10 @@ class MempoolCleanerTest {
             new FinalityEffect.Arm(FinalityTimer.CLEAN, MempoolCleaner.PAUSE);
 
     /** Each payment has an input and an output. */
-    private static final int PER_SLICE = Slices.DEFAULT.cleaning() / 2;
+    private static final int PER_SLICE = 4;
 
     private final OneApprover node = new OneApprover();
-    private final Finality finality = node.finality;
+    private final Finality finality = node.restarted(new Slices(1, 1, 1, 1, 2 * PER_SLICE, 1, 1));
     private final List<Transaction> block = new ArrayList<>(node.payments(2 * PER_SLICE));
     private final Transaction last = node.payment();
 
@@ -121,6 +122,27 @@ class MempoolCleanerTest {
         commit();
 
         assertThat(confirmed(step(node.commit(NOW.plusSeconds(1))))).hasSize(PER_SLICE + 1);
+    }
+
+    @Test
+    void aRemovedPaymentDoesNotReturnWithALateMessage() {
+        commit();
+        Transaction removed = block.getFirst();
+
+        assertThat(step(new FinalityEvent.Submitted(1, removed)))
+                .containsExactly(
+                        new FinalityEffect.Answer(
+                                1, new SubmissionOutcome.Accepted(removed.txid(), true)));
+        node.approvals(removed, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));
+        assertThat(finality.requestUnknownTransactions()).isEmpty();
+    }
+
+    @Test
+    void theChainAloneSaysWhetherAnOutputOfWhatIsLeftExists() {
+        commit();
+        node.loseCoin();
+
+        assertThat(finality.state(new OutPoint(last.txid(), 0))).isEmpty();
     }
 
     private void certify(Transaction payment) {

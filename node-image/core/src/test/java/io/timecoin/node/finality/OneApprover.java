@@ -1,6 +1,7 @@
 package io.timecoin.node.finality;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
@@ -19,6 +20,7 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.FinalityChain;
@@ -61,14 +63,41 @@ final class OneApprover {
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
     private RuleSet inForce = RuleSet.FIRST;
 
+    /** Whether the masternode has caught up and lost none of its locks. */
+    boolean mayApprove = true;
+
     OneApprover() {
         createCoin();
     }
 
     /** Returns a new process of the masternode, which starts from what {@link #store} has written. */
     Finality restarted() {
-        return new Finality(
-                new Chain(), rules, Optional.of(signers.getFirst()), disk, Slices.DEFAULT);
+        return restarted(Slices.DEFAULT);
+    }
+
+    Finality restarted(Slices slices) {
+        return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk, slices);
+    }
+
+    FinalityChain chain() {
+        return new Chain();
+    }
+
+    PublicKey key(int number) {
+        return signers.get(number).publicKey();
+    }
+
+    /** A certificate of this set by the masternodes 1 to 4. */
+    FinalityCertificate certificate(Transaction payment, long set) {
+        return new FinalityCertificate(
+                payment.txid(),
+                set,
+                signers.subList(1, 5).stream()
+                        .map(signer ->
+                                ApprovalBatch.sign(
+                                        FinalityWorld.CHAIN, set, List.of(payment.txid()), signer))
+                        .map(batch -> new ApprovalBatch.Entry(batch, 0).approval())
+                        .toList());
     }
 
     /** Writes these effects, and returns them. */
@@ -314,7 +343,7 @@ final class OneApprover {
 
         @Override
         public boolean mayApprove() {
-            return true;
+            return mayApprove;
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.timecoin.node.finality;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.finality.LockReport;
@@ -8,22 +7,14 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.simulated.StubSignatures;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -32,12 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which payments masternode 0 locks when masternode 3, honest or not, reports them. */
-class ReportedPaymentsTest {
-    private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
-    private static final int REPORTER = 3;
-
-    private final OneApprover world = new OneApprover();
-    private Finality node = world.finality;
+class ReportedPaymentsTest extends ScriptedVoters {
 
     @Test
     void aForgedSpendOfAFutureCoinDoesNotFreezeIt() {
@@ -261,6 +247,66 @@ class ReportedPaymentsTest {
         assertThat(world.restarted().reportOf(0)).isEmpty();
     }
 
+    @Test
+    void aReportedSpendOfAnOutputThatItsParentLacksIsDiscarded() {
+        Transaction parent = world.payment();
+        List<Transaction> spends =
+                Stream.of(-1, 1)
+                        .map(vout ->
+                                world.signed(
+                                        List.of(new OutPoint(parent.txid(), vout)), 1, Fees.DUST))
+                        .toList();
+        handOver(spends);
+
+        show(parent, 1);
+
+        assertThat(node.lockedTransactions()).containsExactly(parent);
+        assertThat(world.disk.reportedPayments()).isEmpty();
+    }
+
+    @Test
+    void aReportedSpendOfAPaymentThatIsNeitherLockedNorFinalLocksNothing() {
+        Transaction parent = world.payment();
+        changeSet();
+        gossip(parent);
+
+        report(REPORTER, List.of(world.paymentAfter(parent)));
+
+        assertThat(node.lockedTransactions()).isEmpty();
+    }
+
+    @Test
+    void aReportedPaymentThatArrivesWithItsCertificateIsLocked() {
+        changeSet();
+        world.report(REPORTER, List.of(world.payment())).forEach(this::take);
+
+        show(world.payment(), 0);
+
+        assertThat(node.lockedTransactions()).containsExactly(world.payment());
+    }
+
+    @Test
+    void aReportedPaymentThatHasExpiredHereIsApprovedAgainFromItsLock() {
+        Transaction payment = world.payment();
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+        resendAfter(Duration.ofMinutes(11));
+
+        handOver(List.of(payment));
+
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aReportedPaymentThatLostInABlockLocksNothingAndIsDeleted() {
+        Transaction winner = world.payments(1).getFirst();
+        take(world.commit(NOW, winner));
+
+        handOver(List.of(winner, join(world.payment().spends().getFirst(), winner)));
+
+        assertThat(node.lockedTransactions()).isEmpty();
+        assertThat(world.disk.reportedPayments()).isEmpty();
+    }
+
     /** Prepares a process whose store has completed the handover without checking the payment, as 1.2.0 could. */
     private void leaveUnchecked(Transaction payment) {
         PublicKey reporter = new StubSignatures().signer("reporter").publicKey();
@@ -268,57 +314,5 @@ class ReportedPaymentsTest {
         world.disk.adopt(1);
         world.disk.saveReported(new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED));
         node = world.restarted();
-    }
-
-    /** Spends this output and the coin of another payment. */
-    private Transaction join(OutPoint first, Transaction other) {
-        return world.signed(List.of(first, other.spends().getFirst()), 1, OneApprover.COIN);
-    }
-
-    private Transaction invented(int number, int outputs) {
-        OutPoint noCoin = new OutPoint(Sha256.hash(Bytes.utf8("no coin " + number)), 0);
-        return world.signed(List.of(noCoin), outputs, Fees.DUST);
-    }
-
-    private void handOver(List<Transaction> reported) {
-        changeSet();
-        report(REPORTER, reported);
-        assertThat(node.hasTakenOver()).isTrue();
-    }
-
-    /** With this node's report and that of masternode 1, one more completes the handover. */
-    private void changeSet() {
-        world.beginSet(5);
-        take(world.commit(NOW));
-        report(1, List.of());
-    }
-
-    /** A masternode sends its report once, and serves every request that follows. */
-    private void report(int number, List<Transaction> payments) {
-        Map<Hash, Transaction> served =
-                payments.stream().collect(Collectors.toMap(Transaction::txid, Function.identity()));
-        List<FinalityEffect> effects = new ArrayList<>();
-        world.report(number, payments).forEach(part -> effects.addAll(take(part)));
-        while (!effects.isEmpty()) {
-            if (effects.removeLast() instanceof FinalityEffect.Ask(var txids, var from)) {
-                for (Hash txid : txids) {
-                    take(new FinalityEvent.Gossiped(requireNonNull(served.get(txid)), false));
-                }
-                effects.addAll(node.requestReportedPayments(from.getFirst()));
-            }
-        }
-    }
-
-    /** Returns the txids that the node approves after these payments are submitted. */
-    private List<Hash> approvedAfter(Transaction... payments) {
-        Stream.of(payments).forEach(payment -> take(new FinalityEvent.Submitted(0, payment)));
-        return take(new FinalityEvent.TimerFired(FinalityTimer.APPROVE)).stream()
-                .filter(FinalityEffect.Approve.class::isInstance)
-                .flatMap(effect -> ((FinalityEffect.Approve) effect).batch().txids().stream())
-                .toList();
-    }
-
-    private List<FinalityEffect> take(FinalityEvent event) {
-        return world.settle(node, event, NOW);
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
@@ -135,6 +136,27 @@ class UnwrittenEffectsTest {
         assertThat(reads.get()).isEqualTo(before);
         assertThat(store.reportedPayments()).containsExactly(reported.get(3));
         assertThat(store.unwrittenReportedBytes()).isZero();
+    }
+
+    @Test
+    void aBlockThatIsNotWrittenYetDecidesItsPayments() {
+        Transaction payment = world.payment();
+        BufferedStore store = new BufferedStore(world.disk, stepAtNow());
+
+        store.committed(OneApprover.block(NOW, List.of(payment)));
+
+        assertThat(store.isInBlock(payment.txid())).isTrue();
+        assertThat(store.isInBlock(world.secondPayment().txid())).isFalse();
+    }
+
+    @Test
+    void aCertificateThatIsNotWrittenYetIsPending() {
+        FinalityCertificate certificate = world.certificate(world.payment(), 0);
+        BufferedStore store = new BufferedStore(world.disk, stepAtNow());
+
+        store.saveCertificate(certificate);
+
+        assertThat(store.pendingCertificate(certificate.txid())).contains(certificate);
     }
 
     private static ReportedPayment unchecked(Transaction payment) {

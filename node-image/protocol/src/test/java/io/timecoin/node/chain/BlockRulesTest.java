@@ -201,7 +201,12 @@ class BlockRulesTest {
         assertThat(BlockRules.faultOfBody(NEXT)).isEmpty();
         assertThat(BlockRules.faultOfBody(new Block(NEXT.header(), more, NEXT.masternodeRewards())))
                 .contains("its transactions do not match its Merkle root");
-        assertThat(BlockRules.faultOfBody(new Block(NEXT.header(), NEXT.transactions(), NEXT.masternodeRewards().reversed())))
+        assertThat(
+                        BlockRules.faultOfBody(
+                                new Block(
+                                        NEXT.header(),
+                                        NEXT.transactions(),
+                                        NEXT.masternodeRewards().reversed())))
                 .contains("its list of rewards does not match its coinbase");
     }
 
@@ -210,15 +215,18 @@ class BlockRulesTest {
         Transaction coinbase = NEXT.transactions().getFirst();
         Block repeating = withTransactions(List.of(coinbase, empty(1), empty(2), empty(2)));
 
-        assertThat(repeating.hash()).isEqualTo(withTransactions(List.of(coinbase, empty(1), empty(2))).hash());
+        assertThat(repeating.hash())
+                .isEqualTo(withTransactions(List.of(coinbase, empty(1), empty(2))).hash());
         assertThat(BlockRules.faultOfBody(repeating)).contains("it carries a transaction twice");
     }
 
     @Test
     void aBodyMustFitTheRuleSetThatItsHeaderNames() {
-        assertThat(BlockRules.faultOfBody(withVersion(99))).contains("its rule set 99 needs a later release");
+        assertThat(BlockRules.faultOfBody(withVersion(99)))
+                .contains("its rule set 99 needs a later release");
         assertThat(BlockRules.faultOfBody(withVersion(RuleSet.THIRD.number())))
-                .as("without a commitment to the membership").isPresent();
+                .as("without a commitment to the membership")
+                .isPresent();
     }
 
     private static BlockVerdict check(Block block) {
@@ -264,11 +272,25 @@ class BlockRulesTest {
 
     private static Block withVersion(int version) {
         BlockHeader header = NEXT.header();
-        return withHeader(new BlockHeader(version, header.height(), header.previousHash(), header.merkleRoot(), header.timestamp(), header.blockReward()));
+        return withHeader(
+                new BlockHeader(
+                        version,
+                        header.height(),
+                        header.previousHash(),
+                        header.merkleRoot(),
+                        header.timestamp(),
+                        header.blockReward()));
     }
 
     private static Block padded(int bytes) {
-        return withTransactions(List.of(new Transaction(1, List.of(), List.of(new TxOutput(0, Bytes.of(new byte[bytes]))), 0, 0)));
+        return withTransactions(
+                List.of(
+                        new Transaction(
+                                1,
+                                List.of(),
+                                List.of(new TxOutput(0, Bytes.of(new byte[bytes]))),
+                                0,
+                                0)));
     }
 
     private static Transaction empty(long timestamp) {

@@ -182,17 +182,23 @@ class BlockSpendsTest {
     @Test
     void ownersAreCheckedUnlessThePaymentWasCheckedBefore() {
         Utxo coin = coin(TestKeys.signer("alice"), 10_000_000);
-        Block theft = blockOf(List.of(spend(TestKeys.signer("thief"), coin.outpoint(), 9_000_000)), 1_000_000);
+        Block theft =
+                blockOf(
+                        List.of(spend(TestKeys.signer("thief"), coin.outpoint(), 9_000_000)),
+                        1_000_000);
 
         assertThat(((Invalid) check(theft, only(coin))).sentence()).contains("NOT_THE_OWNER");
-        assertThat(RULES.check(STATE, Membership.genesis(MEMBERS), theft, only(coin), _ -> true)).isInstanceOf(Valid.class);
+        assertThat(RULES.check(STATE, Membership.genesis(MEMBERS), theft, only(coin), _ -> true))
+                .isInstanceOf(Valid.class);
     }
 
     @Test
     void aBlockWithAMissingInputHasNoEffects() {
-        Transaction payment = spend(TestKeys.signer("alice"), new OutPoint(Hash.ZERO, 3), 9_000_000);
+        Transaction payment =
+                spend(TestKeys.signer("alice"), new OutPoint(Hash.ZERO, 3), 9_000_000);
 
-        assertThat(TransactionEffects.of(blockOf(List.of(payment), 0), _ -> Optional.empty())).isEmpty();
+        assertThat(TransactionEffects.of(blockOf(List.of(payment), 0), _ -> Optional.empty()))
+                .isEmpty();
     }
 
     private static Block blockOf(List<Transaction> spends, long fees) {

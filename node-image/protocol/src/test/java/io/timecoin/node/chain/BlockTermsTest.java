@@ -1,8 +1,8 @@
 package io.timecoin.node.chain;
 
-import io.timecoin.node.crypto.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.TestKeys;
@@ -109,17 +109,32 @@ class BlockTermsTest {
     void aCoinbaseWithoutOutputsStatesNoMotion() {
         Transaction coinbase = new Transaction(1, List.of(), List.of(), 0, 0);
 
-        assertThat(BlockTerms.of(new Block(block(OPEN, REMOVAL).header(), List.of(coinbase), List.of())))
+        assertThat(
+                        BlockTerms.of(
+                                new Block(
+                                        block(OPEN, REMOVAL).header(),
+                                        List.of(coinbase),
+                                        List.of())))
                 .contains(new BlockTerms(RuleSet.SECOND));
     }
 
     @Test
     void everyOutputOfACoinbaseButItsCommitmentCanBeSpent() {
-        TxOutput commitment = block(OPEN, new BlockTerms(RuleSet.THIRD)).transactions().getFirst().outputs().getLast();
-        List<TxOutput> outputs = List.of(new TxOutput(1, commitment.scriptPubkey()), new TxOutput(0, Bytes.utf8("owner")), commitment);
+        TxOutput commitment =
+                block(OPEN, new BlockTerms(RuleSet.THIRD))
+                        .transactions()
+                        .getFirst()
+                        .outputs()
+                        .getLast();
+        List<TxOutput> outputs =
+                List.of(
+                        new TxOutput(1, commitment.scriptPubkey()),
+                        new TxOutput(0, Bytes.utf8("owner")),
+                        commitment);
 
         assertThat(Utxo.createdBy(new Transaction(1, List.of(), outputs, 0, 0)))
-                .extracting(utxo -> utxo.outpoint().vout()).containsExactly(0, 1);
+                .extracting(utxo -> utxo.outpoint().vout())
+                .containsExactly(0, 1);
     }
 
     private static Genesis open(List<Member> members) {

@@ -1,7 +1,5 @@
 package io.timecoin.node.chain;
 
-import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.crypto.SignatureVerifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.TransactionVerdict.Invalid;
@@ -10,7 +8,9 @@ import io.timecoin.node.chain.TransactionVerdict.Violation;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -138,11 +138,18 @@ class MembershipRulesTest {
     void aKeyThatAnyoneCanSignForDoesNotJoin() {
         SignatureVerifier lenient = (_, _, _) -> true;
         PublicKey neutralPoint = PublicKey.fromHex("01" + "00".repeat(31));
-        Member weak = new Member(neutralPoint, MasternodeTier.FREE, address(owner).toString(), "new-0");
-        Bytes script = MembershipRecord.join(weak, address(owner), CHAIN, COIN, masternode).toScript();
+        Member weak =
+                new Member(neutralPoint, MasternodeTier.FREE, address(owner).toString(), "new-0");
+        Bytes script =
+                MembershipRecord.join(weak, address(owner), CHAIN, COIN, masternode).toScript();
         MembershipRules rules = new MembershipRules(NetworkType.TESTNET, AdmissionRule.FREE);
 
-        assertThat(rules.areSigned(transaction(owner, COIN, join(MasternodeTier.FREE).toScript(), 0), CHAIN, lenient)).isTrue();
+        assertThat(
+                        rules.areSigned(
+                                transaction(owner, COIN, join(MasternodeTier.FREE).toScript(), 0),
+                                CHAIN,
+                                lenient))
+                .isTrue();
         assertThat(rules.areSigned(transaction(owner, COIN, script, 0), CHAIN, lenient)).isFalse();
     }
 

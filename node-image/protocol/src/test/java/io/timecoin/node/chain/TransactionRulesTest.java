@@ -1,7 +1,7 @@
 package io.timecoin.node.chain;
 
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.Vectors;
@@ -205,15 +205,18 @@ class TransactionRulesTest {
 
         assertThat(check(signed(alice, spend(coins, 0, Fees.DUST)))).isInstanceOf(Valid.class);
         assertThat(violation(signed(alice, spend(coins, 1)))).isEqualTo(Violation.DUST_OUTPUT);
-        assertThat(violation(signed(alice, spend(coins, Fees.DUST - 1)))).isEqualTo(Violation.DUST_OUTPUT);
+        assertThat(violation(signed(alice, spend(coins, Fees.DUST - 1))))
+                .isEqualTo(Violation.DUST_OUTPUT);
     }
 
     @Test
     void exactlyTheMinimumFeeIsEnough() {
         List<OutPoint> coins = List.of(coin(1, alice, TIME));
 
-        assertThat(check(signed(alice, spend(coins, TIME - Fees.MINIMUM)))).isInstanceOf(Valid.class);
-        assertThat(violation(signed(alice, spend(coins, TIME - Fees.MINIMUM + 1)))).isEqualTo(Violation.FEE_BELOW_MINIMUM);
+        assertThat(check(signed(alice, spend(coins, TIME - Fees.MINIMUM))))
+                .isInstanceOf(Valid.class);
+        assertThat(violation(signed(alice, spend(coins, TIME - Fees.MINIMUM + 1))))
+                .isEqualTo(Violation.FEE_BELOW_MINIMUM);
     }
 
     @Test
@@ -246,7 +249,8 @@ class TransactionRulesTest {
     void signingNeedsOneOwnerForEachInput() {
         Transaction bare = spend(List.of(coin(1, alice, TIME)), TIME / 2);
 
-        assertThatIllegalArgumentException().isThrownBy(() -> SpendProof.sign(CHAIN, bare, List.of(alice, bob)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SpendProof.sign(CHAIN, bare, List.of(alice, bob)));
     }
 
     private TransactionVerdict check(Transaction transaction) {
@@ -304,6 +308,7 @@ class TransactionRulesTest {
     }
 
     private boolean spendsForeign(Transaction transaction) {
-        return rules.spendsForeign(transaction, outpoint -> Optional.ofNullable(unspent.get(outpoint)));
+        return rules.spendsForeign(
+                transaction, outpoint -> Optional.ofNullable(unspent.get(outpoint)));
     }
 }

@@ -1,9 +1,7 @@
 package io.timecoin.node.masternode;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.Vectors;
@@ -13,7 +11,9 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MemberSetTest {
@@ -34,8 +34,18 @@ class MemberSetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1, 0, 1", "2, 2, 0, 1", "3, 2, 0, 2", "4, 3, 1, 2", "5, 4, 1, 2", "6, 4, 1, 3", "7, 5, 2, 3", "100, 67, 33, 34"})
-    void aQuorumIsTwoThirdsAndFewerThanAThirdMayBeFaulty(int size, int quorum, int faulty, int honestWitness) {
+    @CsvSource({
+        "1, 1, 0, 1",
+        "2, 2, 0, 1",
+        "3, 2, 0, 2",
+        "4, 3, 1, 2",
+        "5, 4, 1, 2",
+        "6, 4, 1, 3",
+        "7, 5, 2, 3",
+        "100, 67, 33, 34"
+    })
+    void aQuorumIsTwoThirdsAndFewerThanAThirdMayBeFaulty(
+            int size, int quorum, int faulty, int honestWitness) {
         MemberSet members = of(size);
 
         assertThat(members.quorum()).isEqualTo(quorum);
@@ -48,7 +58,9 @@ class MemberSetTest {
         List<Member> all = of(9).members();
         MemberSet members = new MemberSet(all.subList(1, 8));
 
-        assertThat(members.members()).allSatisfy(member -> assertThat(members.find(member.publicKey())).contains(member));
+        assertThat(members.members())
+                .allSatisfy(
+                        member -> assertThat(members.find(member.publicKey())).contains(member));
         assertThat(members.contains(all.getFirst().publicKey())).isFalse();
         assertThat(members.contains(all.getLast().publicKey())).isFalse();
     }
@@ -58,7 +70,8 @@ class MemberSetTest {
         Member member = of(1).members().getFirst();
 
         assertThatIllegalArgumentException().isThrownBy(() -> new MemberSet(List.of()));
-        assertThatIllegalArgumentException().isThrownBy(() -> new MemberSet(List.of(member, member)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new MemberSet(List.of(member, member)));
     }
 
     private static MemberSet of(int size) {

@@ -1,0 +1,168 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.finality.Approval;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.PendingView;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Only a quorum of the current voter set lets a payment into a block. */
+class CertificatesTest extends ScriptedVoters {
+    private final Transaction payment = world.payment();
+
+    @Test
+    void aVoterCountsOnceHoweverOftenItApproves() {
+        gossip(payment);
+
+        approveAtOthers(payment, 2);
+        approveAtOthers(payment, 2);
+
+        assertThat(node.isCertified(payment.txid())).isFalse();
+        assertThat(node.contents().uncertified(OneApprover.block(NOW, List.of(payment))))
+                .containsExactly(payment.txid());
+        assertThat(node.contents().pending(payment.txid()).map(PendingView::votes)).contains(2);
+    }
+
+    @Test
+    void aPaymentIsAnnouncedAsFinalOnceAndWithAStoredQuorum() {
+        gossip(payment);
+        approveAtOthers(payment, 3);
+
+        assertThat(node.isCertified(payment.txid())).isTrue();
+        assertThat(world.disk.certificate(payment.txid()).orElseThrow().approvals())
+                .extracting(Approval::voter)
+                .containsExactlyInAnyOrder(world.key(1), world.key(2), world.key(3));
+
+        handOver(List.of());
+        approveAtOthers(payment, 4);
+
+        assertThat(node.finalized()).isOne();
+        assertThat(world.disk.certificate(payment.txid()).map(FinalityCertificate::set))
+                .contains(1L);
+    }
+
+    @ParameterizedTest(name = "the payment arrives in the old set: {0}")
+    @ValueSource(booleans = {false, true})
+    void approvalsOfTwoSetsDoNotAddUp(boolean isKnown) {
+        if (isKnown) {
+            gossip(payment);
+        }
+        approveAtOthers(payment, 2);
+        world.beginSet(4);
+        take(world.commit(NOW));
+
+        gossip(payment);
+        take(new FinalityEvent.Approved(world.approvals(payment, 3).getLast()));
+
+        assertThat(node.isCertified(payment.txid())).isFalse();
+        assertThat(node.contents().pending(payment.txid()).map(PendingView::votes)).contains(1);
+    }
+
+    @Test
+    void approvalsOutliveABlockThatKeepsTheSet() {
+        gossip(payment);
+        approveAtOthers(payment, 2);
+        take(world.commit(NOW));
+
+        take(APPROVE);
+
+        assertThat(includable()).containsExactly(payment);
+    }
+
+    @ParameterizedTest(name = "after a restart: {0}")
+    @ValueSource(booleans = {false, true})
+    void aPaymentOfAnEarlierSetStaysFinalButEntersNoBlock(boolean restarts) {
+        show(payment, 0);
+        changeSet();
+        if (restarts) {
+            restart();
+        }
+
+        assertThat(node.isCertified(payment.txid())).isFalse();
+        assertThat(includable()).isEmpty();
+        assertThat(node.contents().pending(payment.txid()).map(PendingView::isFinal))
+                .contains(true);
+    }
+
+    @Test
+    void aCertificateThatWaitedForAParentEndsWithItsSet() {
+        Transaction child = world.paymentAfter(payment);
+        show(child, 0);
+        world.beginSet(4);
+
+        take(world.commit(NOW, payment));
+
+        assertThat(mempool()).containsExactly(child);
+        assertThat(includable()).isEmpty();
+    }
+
+    @Test
+    void aCertificateOfTheLastSetIsKeptButCertifiesNothing() {
+        handOver(List.of());
+
+        show(payment, 0);
+
+        assertThat(mempool()).containsExactly(payment);
+        assertThat(includable()).isEmpty();
+        assertThat(world.disk.certificate(payment.txid())).contains(world.certificate(payment, 0));
+    }
+
+    @Test
+    void aCertificateOfTheCurrentSetCountsAfterARestart() {
+        show(payment, 0);
+
+        assertThat(restart())
+                .doesNotHaveAnyElementsOfTypes(
+                        FinalityEffect.Lock.class, FinalityEffect.Keep.class);
+
+        assertThat(includable()).containsExactly(payment);
+    }
+
+    @Test
+    void aCertificateDoesNotVouchForAnotherPayment() {
+        Transaction rival = world.secondPayment();
+        gossip(payment);
+
+        take(new FinalityEvent.Certified(world.certificate(invented(0, 1), 0), Optional.of(rival)));
+
+        assertThat(mempool()).containsExactly(payment);
+    }
+
+    @Test
+    void anOlderCertificateNeverReplacesANewerOne() {
+        changeSet();
+        show(payment, 1);
+        assertThat(show(payment, 0)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Keep.class);
+
+        world.beginSet(4);
+        take(world.commit(NOW));
+        assertThat(show(payment, 0)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Keep.class);
+        assertThat(show(payment, 1)).doesNotHaveAnyElementsOfTypes(FinalityEffect.Keep.class);
+    }
+
+    @Test
+    void aBlockTakesFinalPaymentsInOrderUpToItsBudgetAndCollectsTheirFees() {
+        List<Transaction> payments = world.payments(3);
+        payments.forEach(next -> show(next, 0));
+        long bytes = Bincode.size(payment);
+        long fee = Fees.least(OneApprover.COIN);
+
+        assertThat(node.contents().selectForBlock(NOW.plusSeconds(1), 2 * bytes, false))
+                .isEqualTo(new BlockContent(payments.subList(0, 2), 2 * fee));
+        assertThat(node.contents().selectForBlock(NOW.plusSeconds(1), 1, false).transactions())
+                .isEqualTo(payments.subList(0, 1));
+        assertThat(node.contents().selectForBlock(NOW, bytes, false).transactions())
+                .as("before the others have the certificates")
+                .isEmpty();
+    }
+}

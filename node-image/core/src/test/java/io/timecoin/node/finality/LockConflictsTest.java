@@ -1,0 +1,160 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Masternode 0 takes over two payments that spend the same output. */
+class LockConflictsTest extends ScriptedVoters {
+    private final Transaction payment = world.payment();
+    private final Transaction rival = world.secondPayment();
+
+    @Test
+    void neitherIsApprovedUntilACertificateOfTheEndedSetDecides() {
+        contest();
+        assertThat(approvedAfter(payment, rival)).isEmpty();
+
+        show(payment, 0);
+
+        assertThat(holderOfInput(payment)).contains(payment.txid());
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+        assertThat(asked()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "after a restart: {0}")
+    @ValueSource(booleans = {false, true})
+    void theirCertificatesAreRequestedFromEveryKnownVoterAgainAndAgain(boolean restarts) {
+        assertThat(approvedAfter(world.payments(1).getFirst())).hasSize(1);
+        contest();
+        if (restarts) {
+            restart();
+        }
+
+        assertThat(asked()).containsExactlyInAnyOrder(payment.txid(), rival.txid());
+        assertThat(only(FinalityEffect.Ask.class, take(RESEND)))
+                .flatMap(FinalityEffect.Ask::from)
+                .hasSize(5);
+    }
+
+    @Test
+    void aThirdSpendDoesNotWinAContestedOutput() {
+        Transaction third = world.signed(payment.spends(), 1, OneApprover.COIN / 2);
+
+        handOver(List.of(payment, rival, third));
+
+        assertThat(approvedAfter(payment, rival, third)).isEmpty();
+    }
+
+    @Test
+    void aCertificateThatCameBeforeTheTakeoverDecidesAtOnce() {
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        changeSet();
+        show(payment, 0);
+        assertThat(holderOfInput(payment)).contains(rival.txid());
+
+        report(REPORTER, List.of(payment));
+
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aReportedRivalDoesNotContestALockedFinalPaymentThatTheMempoolLacks() {
+        world.disk.saveLocks(payment, 1);
+        world.disk.certificates().put(payment.txid(), world.certificate(payment, 0));
+        world.beginSet(5);
+        take(world.commit(NOW));
+
+        take(new FinalityEvent.Recovered(1, List.of(rival), List.of()));
+
+        assertThat(holderOfInput(payment)).contains(payment.txid());
+    }
+
+    @Test
+    void aReportedRivalDoesNotLockTheInputOfAFinalPaymentOfTheMempool() {
+        changeSet();
+        show(payment, 0);
+
+        report(REPORTER, List.of(rival));
+
+        assertThat(node.lockedTransactions()).isEmpty();
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aReportedPaymentDisplacesARivalThatThisNodeHasNotLocked() {
+        changeSet();
+        gossip(rival);
+
+        report(REPORTER, List.of(payment));
+
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+    }
+
+    @Test
+    void theLockOfAPaymentThatLostInABlockContestsNothing() {
+        Transaction winner = world.payments(1).getFirst();
+        assertThat(approvedAfter(join(payment.spends().getFirst(), winner))).hasSize(1);
+        take(world.commit(NOW, winner));
+
+        handOver(List.of(payment));
+
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aLateCertificateTakesNoLockFromAnApprovalOfTheCurrentSet() {
+        Transaction approved = world.payments(1).getFirst();
+        contest();
+        assertThat(approvedAfter(approved)).containsExactly(approved.txid());
+
+        show(join(payment.spends().getFirst(), approved), 0);
+
+        assertThat(holderOfInput(approved)).contains(approved.txid());
+    }
+
+    /** The voters of a set that is long over may have sold their keys. */
+    @Test
+    void aCertificateOfAnOlderSetCountsOnlyForAContestedOutput() {
+        Transaction other = world.payments(1).getFirst();
+        contest();
+        world.beginSet(4);
+        take(world.commit(NOW));
+        IntStream.rangeClosed(1, 3).forEach(voter -> take(world.report(voter, 1, false)));
+
+        show(other, 0);
+        show(payment, 0);
+
+        assertThat(world.disk.certificates()).containsOnlyKeys(payment.txid());
+        assertThat(holderOfInput(payment)).contains(payment.txid());
+    }
+
+    @Test
+    void aCertificateInTheSurvivorsStatementsDecides() {
+        changeSet();
+
+        take(
+                new FinalityEvent.Recovered(
+                        1, List.of(payment, rival), List.of(world.certificate(rival, 0))));
+
+        assertThat(approvedAfter()).containsExactly(rival.txid());
+    }
+
+    private void contest() {
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        handOver(List.of(payment));
+    }
+
+    private List<Hash> asked() {
+        return only(FinalityEffect.Ask.class, take(RESEND)).stream()
+                .flatMap(ask -> ask.txids().stream())
+                .toList();
+    }
+}

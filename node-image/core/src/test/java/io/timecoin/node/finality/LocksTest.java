@@ -1,0 +1,124 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoState;
+import io.timecoin.node.finality.api.FinalityEffect;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Masternode 0 approves a payment only after it has locked its inputs, and never a rival. */
+class LocksTest extends ScriptedVoters {
+    private final Transaction payment = world.payment();
+    private final Transaction rival = world.secondPayment();
+
+    @Test
+    void theLockIsWrittenOnceAndBeforeTheApproval() {
+        gossip(payment);
+
+        assertThat(take(APPROVE))
+                .filteredOn(effect ->
+                        effect instanceof FinalityEffect.Lock
+                                || effect instanceof FinalityEffect.Approve)
+                .hasExactlyElementsOfTypes(FinalityEffect.Lock.class, FinalityEffect.Approve.class);
+        assertThat(resendAfter(Duration.ofSeconds(5)))
+                .hasAtLeastOneElementOfType(FinalityEffect.Approve.class)
+                .doesNotHaveAnyElementsOfTypes(FinalityEffect.Lock.class);
+    }
+
+    @Test
+    void aLockOutlivesItsExpiredPayment() {
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+        resendAfter(Duration.ofMinutes(11));
+
+        assertThat(node.state(payment.spends().getFirst()))
+                .containsInstanceOf(UtxoState.Locked.class);
+        assertThat(node.contents().known(payment.txid()).map(MempoolView.Known::transaction))
+                .contains(payment);
+        assertThat(approvedAfter(rival)).isEmpty();
+        assertThat(mempool()).containsExactly(rival);
+        assertThat(holderOfInput(rival)).contains(payment.txid());
+    }
+
+    @Test
+    void aLockOutlivesARestart() {
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+
+        assertThat(restart())
+                .doesNotHaveAnyElementsOfTypes(
+                        FinalityEffect.Notify.class, FinalityEffect.Relay.class);
+
+        assertThat(approvedAfter(rival)).containsExactly(payment.txid());
+    }
+
+    @Test
+    void aRivalThatOthersHaveCertifiedIsFinalButNeverApproved() {
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+
+        show(rival, 0);
+
+        assertThat(includable()).containsExactly(rival);
+        assertThat(mempool()).containsExactly(rival);
+        assertThat(holderOfInput(rival)).contains(payment.txid());
+        assertThat(node.newestApprovals()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatMayNotApproveSignsNothingUntilItMay() {
+        Transaction later = world.payments(1).getFirst();
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+        world.mayApprove = false;
+
+        assertThat(approvedAfter(later)).isEmpty();
+        assertThat(resendAfter(Duration.ofSeconds(5)))
+                .doesNotHaveAnyElementsOfTypes(FinalityEffect.Approve.class);
+        assertThat(node.newestApprovals()).isEmpty();
+
+        world.mayApprove = true;
+        assertThat(approvedAfter()).containsExactly(later.txid());
+    }
+
+    @Test
+    void aNodeThatIsNoLongerAVoterApprovesNothing() {
+        world.beginSet(List.of(1, 2, 3));
+        take(world.commit(NOW));
+        report(1, List.of());
+        report(2, List.of());
+
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(approvedAfter(payment)).isEmpty();
+    }
+
+    @Test
+    void aNewPeerHearsOnlyOfApprovalsWhoseLocksAreWritten() {
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+        gossip(world.payments(1).getFirst());
+
+        assertThat(node.newestApprovals())
+                .flatMap(ApprovalBatch::txids)
+                .containsExactly(payment.txid());
+    }
+
+    @Test
+    void aQueuedApprovalWaitsIfANewSetMustCertifyItsParentAgain() {
+        Transaction child = world.paymentAfter(payment);
+        show(payment, 0);
+        gossip(child);
+
+        handOver(List.of());
+
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+        assertThat(holderOfInput(child)).isEmpty();
+    }
+
+    @Test
+    void manyApprovalsAreSplitIntoBatches() {
+        List<Transaction> payments = world.payments(ApprovalBatch.MAX_TRANSACTIONS + 1);
+        payments.forEach(this::gossip);
+
+        assertThat(approvedAfter()).isEqualTo(payments.stream().map(Transaction::txid).toList());
+    }
+}

@@ -1,0 +1,136 @@
+package io.timecoin.node.finality;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.PendingView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A test fixture that plays the other masternodes against masternode 0, and writes its effects after each event. */
+abstract class ScriptedVoters {
+    static final Instant NOW = Instant.EPOCH.plusSeconds(60);
+    static final int REPORTER = 3;
+    static final FinalityEvent APPROVE = new FinalityEvent.TimerFired(FinalityTimer.APPROVE);
+    static final FinalityEvent RESEND = new FinalityEvent.TimerFired(FinalityTimer.RESEND);
+
+    final OneApprover world = new OneApprover();
+    Finality node = world.finality;
+
+    List<FinalityEffect> restart() {
+        node = world.restarted();
+        return take(new FinalityEvent.Started());
+    }
+
+    List<FinalityEffect> gossip(Transaction payment) {
+        return take(new FinalityEvent.Gossiped(payment, false));
+    }
+
+    void approveAtOthers(Transaction payment, int others) {
+        world.approvals(payment, others).forEach(batch -> take(new FinalityEvent.Approved(batch)));
+    }
+
+    /** A peer sends the payment with a certificate of this set. */
+    List<FinalityEffect> show(Transaction payment, long set) {
+        return take(
+                new FinalityEvent.Certified(world.certificate(payment, set), Optional.of(payment)));
+    }
+
+    /** Fires the timer for resends this long after {@link #NOW}. */
+    List<FinalityEffect> resendAfter(Duration delay) {
+        return world.settle(node, RESEND, NOW.plus(delay));
+    }
+
+    /** Returns the txid that the payment's first input is locked for on disk. */
+    Optional<Hash> holderOfInput(Transaction payment) {
+        return world.disk.lock(payment.spends().getFirst()).map(OutputLock::txid);
+    }
+
+    List<Transaction> mempool() {
+        return node.contents().pending().stream().map(PendingView::transaction).toList();
+    }
+
+    List<Transaction> includable() {
+        return node.contents()
+                .selectForBlock(NOW.plusSeconds(10), Long.MAX_VALUE, true)
+                .transactions();
+    }
+
+    /** The payment with another timestamp, which its signatures do not cover. */
+    static Transaction unsigned(Transaction payment) {
+        return new Transaction(1, payment.inputs(), payment.outputs(), 0, payment.timestamp() + 7);
+    }
+
+    static <T> List<T> only(Class<T> kind, List<FinalityEffect> effects) {
+        return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** Spends this output and the coin of another payment. */
+    Transaction join(OutPoint first, Transaction other) {
+        return world.signed(List.of(first, other.spends().getFirst()), 1, OneApprover.COIN);
+    }
+
+    Transaction invented(int number, int outputs) {
+        OutPoint noCoin = new OutPoint(Sha256.hash(Bytes.utf8("no coin " + number)), 0);
+        return world.signed(List.of(noCoin), outputs, Fees.DUST);
+    }
+
+    void handOver(List<Transaction> reported) {
+        changeSet();
+        report(REPORTER, reported);
+        assertThat(node.hasTakenOver()).isTrue();
+    }
+
+    /** With this node's report and that of masternode 1, one more completes the handover. */
+    void changeSet() {
+        world.beginSet(5);
+        take(world.commit(NOW));
+        report(1, List.of());
+    }
+
+    /** A masternode sends its report once, and serves every request that follows. */
+    void report(int number, List<Transaction> payments) {
+        Map<Hash, Transaction> served =
+                payments.stream().collect(Collectors.toMap(Transaction::txid, Function.identity()));
+        List<FinalityEffect> effects = new ArrayList<>();
+        world.report(number, payments).forEach(part -> effects.addAll(take(part)));
+        while (!effects.isEmpty()) {
+            if (effects.removeLast() instanceof FinalityEffect.Ask(var txids, var from)) {
+                for (Hash txid : txids) {
+                    take(new FinalityEvent.Gossiped(requireNonNull(served.get(txid)), false));
+                }
+                effects.addAll(node.requestReportedPayments(from.getFirst()));
+            }
+        }
+    }
+
+    /** Returns the txids that the node approves after these payments are submitted. */
+    List<Hash> approvedAfter(Transaction... payments) {
+        Stream.of(payments).forEach(payment -> take(new FinalityEvent.Submitted(0, payment)));
+        return take(new FinalityEvent.TimerFired(FinalityTimer.APPROVE)).stream()
+                .filter(FinalityEffect.Approve.class::isInstance)
+                .flatMap(effect -> ((FinalityEffect.Approve) effect).batch().txids().stream())
+                .toList();
+    }
+
+    List<FinalityEffect> take(FinalityEvent event) {
+        return world.settle(node, event, NOW);
+    }
+}
