@@ -160,6 +160,11 @@ public final class Simulation {
         }
 
         @Override
+        public void ended(VirtualNode node) {
+            observers.forEach(observer -> observer.ended(node));
+        }
+
+        @Override
         public void beforeEvent(VirtualNode node, NodeEvent event) {
             observers.forEach(observer -> observer.beforeEvent(node, event));
         }

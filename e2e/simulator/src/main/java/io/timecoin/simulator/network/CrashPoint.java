@@ -1,9 +1,7 @@
 package io.timecoin.simulator.network;
 
 import io.timecoin.node.core.event.NodeAction;
-import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
@@ -23,27 +21,23 @@ public enum CrashPoint {
         return values()[random.nextInt(values().length)];
     }
 
-    /** Returns the effects that still take place. */
-    List<NodeEffect> survivingEffects(List<NodeEffect> effects) {
-        List<Write> writes = NodeEffect.writes(effects);
+    /** Returns the writes of the batch that reach the disk. */
+    List<Write> survivingWrites(List<Write> batch) {
         return switch (this) {
             case BEFORE_WRITE -> List.of();
-            case IN_THE_MIDDLE -> List.copyOf(writes.subList(0, writes.size() / 2));
-            case AFTER_WRITE -> List.copyOf(writes);
-            case BETWEEN_SENDS -> withHalfOfTheSends(writes, effects);
+            case IN_THE_MIDDLE -> batch.subList(0, batch.size() / 2);
+            case AFTER_WRITE, BETWEEN_SENDS -> batch;
         };
     }
 
-    private static List<NodeEffect> withHalfOfTheSends(
-            List<Write> writes, List<NodeEffect> effects) {
-        List<NodeEffect> survivors = new ArrayList<>(writes);
-        effects.stream()
+    /** Returns what is left of a batch's actions at {@link #BETWEEN_SENDS}. */
+    static List<NodeAction> halfOfTheSends(List<NodeAction> actions) {
+        return actions.stream()
                 .filter(NodeAction.Send.class::isInstance)
                 .map(NodeAction.Send.class::cast)
-                .map(send ->
+                .<NodeAction>map(send ->
                         new NodeAction.Send(
                                 send.to().subList(0, send.to().size() / 2), send.message()))
-                .forEach(survivors::add);
-        return survivors;
+                .toList();
     }
 }

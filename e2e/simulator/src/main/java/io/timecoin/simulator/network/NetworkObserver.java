@@ -8,9 +8,12 @@ public interface NetworkObserver {
     /** Called when a node's process starts from its disk. */
     default void started(VirtualNode node) {}
 
+    /** Called when a node's process ends, by a crash or a shutdown. */
+    default void ended(VirtualNode node) {}
+
     /** Called before a node processes an event. */
     default void beforeEvent(VirtualNode node, NodeEvent event) {}
 
-    /** Called for each effect of a node, after the step's writes are on its disk. */
+    /** Called for each effect when the event loop performs it. On a slow node, messages leave later. */
     void performed(VirtualNode node, NodeEffect effect);
 }

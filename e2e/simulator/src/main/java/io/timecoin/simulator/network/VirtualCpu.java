@@ -27,7 +27,7 @@ public final class VirtualCpu {
     /** Encoding a UTXO change for a commit. */
     private static final Duration ENCODED_CHANGE = Duration.ofNanos(5_000);
 
-    /** A long step runs in slices of this length, so that a change of speed applies to the rest of it. */
+    /** A long tick runs in slices of this length, so that a change of speed applies to the rest of it. */
     private static final Duration SLICE = Duration.ofSeconds(1);
 
     private Duration used = Duration.ZERO;
@@ -37,10 +37,6 @@ public final class VirtualCpu {
     /** Sets the speed as a share of one core. */
     public void runAt(double share) {
         speed = share;
-    }
-
-    boolean isLimited() {
-        return Double.isFinite(speed);
     }
 
     /** Whether it has less than a core. */
@@ -62,23 +58,21 @@ public final class VirtualCpu {
         used = effects.stream().map(VirtualCpu::cost).reduce(used.plus(MESSAGE), Duration::plus);
     }
 
-    /** Does up to one slice of the counted work, and returns how long that takes. */
-    Duration runSlice() {
-        long work =
-                Math.min(
-                        used.minus(charged).toNanos(),
-                        Math.round((double) SLICE.toNanos() * speed));
-        charged = charged.plusNanos(work);
-        return Duration.ofNanos(Math.round((double) work / speed));
-    }
-
-    boolean hasWorkLeft() {
-        return !charged.equals(used);
-    }
-
-    /** Drops the rest of the step that a crash interrupts. */
-    void dropWork() {
+    /** Returns the work that was counted since the last call. */
+    Duration takeWork() {
+        Duration work = used.minus(charged);
         charged = used;
+        return work;
+    }
+
+    /** Returns how long this work takes at the current speed. */
+    Duration timeFor(Duration work) {
+        return Duration.ofNanos(Math.round((double) work.toNanos() / speed));
+    }
+
+    /** Returns the part of this work that fits in one slice at the current speed. */
+    Duration sliceOf(Duration work) {
+        return Duration.ofNanos(Math.min(work.toNanos(), Math.round((double) SLICE.toNanos() * speed)));
     }
 
     /** Returns how long a background thread encodes UTXO changes. It is never zero, so that events can intervene. */

@@ -4,11 +4,8 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.core.NodeCore;
 import io.timecoin.node.core.event.NodeAction;
-import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeReport;
-import io.timecoin.node.core.event.NodeTimer;
-import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -24,17 +21,14 @@ import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Simulates a node: the real core while its process runs, a persistent disk, and any injected faults. */
+/** Simulates a node: a {@link VirtualProcess} while it runs, a persistent disk, and any injected faults. */
 public final class VirtualNode implements Endpoint {
-    private record PlannedCrash(long afterWrites, CrashPoint moment) {}
-
     private static final Duration STOP_GRACE = Duration.ofMinutes(10);
 
     private final VirtualNetwork network;
@@ -54,16 +48,12 @@ public final class VirtualNode implements Endpoint {
     private Consumer<ShutdownReason> whenStopped = _ -> {};
     private boolean apart;
     private boolean diskLies;
-    private Optional<PlannedCrash> plannedCrash = Optional.empty();
+    private final CrashPlan crashes = new CrashPlan();
 
-    private final Map<NodeTimer, Long> timers = new HashMap<>();
-    private final VirtualInbox inbox = new VirtualInbox();
-    private Optional<NodeCore> core = Optional.empty();
+    private Optional<VirtualProcess> process = Optional.empty();
+    private List<ConfiguredPeer> configuredPeers = List.of();
     private Optional<RecoveryAnswer> answer = Optional.empty();
-    private boolean busy;
     private int incarnation;
-    private long timersArmed;
-    private long writes;
 
     VirtualNode(VirtualNetwork network, Signer signer, PeerAddress address) {
         this.network = network;
@@ -95,7 +85,7 @@ public final class VirtualNode implements Endpoint {
 
     @Override
     public boolean isUp() {
-        return core.isPresent();
+        return process.isPresent();
     }
 
     /** Returns a counter of starts and crashes, which invalidates the actions of earlier processes. */
@@ -110,11 +100,16 @@ public final class VirtualNode implements Endpoint {
     }
 
     public NodeStatus status() {
-        return core.orElseThrow().status(clock());
+        return core().status(clock());
     }
 
     public Optional<CertifiedBlock> block(long height) {
-        return core.orElseThrow().block(height);
+        return core().block(height);
+    }
+
+    /** Returns the core of the running process, for queries. */
+    public NodeCore core() {
+        return process.orElseThrow().core();
     }
 
     /** Sets the node's clock offset. */
@@ -127,13 +122,17 @@ public final class VirtualNode implements Endpoint {
         diskDelay = delay;
     }
 
+    Duration diskDelay() {
+        return diskDelay;
+    }
+
     public VirtualCpu cpu() {
         return cpu;
     }
 
     /** Estimates the heap usage of the running process. */
     public long heapBytes() {
-        return HeapEstimate.bytesOf(core.orElseThrow());
+        return HeapEstimate.bytesOf(core());
     }
 
     public VirtualNodeConfig config() {
@@ -185,14 +184,23 @@ public final class VirtualNode implements Endpoint {
 
     /** Schedules a crash at this point of the write that follows {@code afterWrites} more writes. */
     public void crashAt(long afterWrites, CrashPoint moment) {
-        plannedCrash = Optional.of(new PlannedCrash(writes + afterWrites, moment));
+        crashes.atWrite(afterWrites, moment);
+    }
+
+    /** Schedules a crash just before the node handles such an event, which loses what its tick has not written. */
+    public void crashBefore(Predicate<NodeEvent> event) {
+        crashes.before(event);
+    }
+
+    CrashPlan crashes() {
+        return crashes;
     }
 
     /** Whether the process is running without injected slowness, skew, exemption or a planned crash. */
     boolean isHealthy() {
         return isUp()
                 && !apart
-                && plannedCrash.isEmpty()
+                && crashes.isEmpty()
                 && !cpu.isSlow()
                 && diskDelay.isZero()
                 && clockSkew.isZero();
@@ -216,7 +224,7 @@ public final class VirtualNode implements Endpoint {
 
     /** Cancels a planned crash. */
     public void cancelCrash() {
-        plannedCrash = Optional.empty();
+        crashes.cancel();
     }
 
     /** Erases everything stored, except the key. */
@@ -228,11 +236,14 @@ public final class VirtualNode implements Endpoint {
         incarnation++;
         NodeSettings settings = config.settings(network.genesis(), signer, address, clock());
         SignatureVerifier verifier = config.verifier(network.keys(), cpu);
-        core = Optional.of(new NodeCore(settings, verifier, disk.load()));
+        configuredPeers = peers;
+        VirtualProcess started = new VirtualProcess(this, network, new NodeCore(settings, verifier, disk.load()));
+        process = Optional.of(started);
         network.observer().started(this);
-        deliver(new NodeEvent.Started());
-        deliver(new NodeEvent.Endorsed(config.endorsed()));
-        deliver(new NodeEvent.Peers(new PeerEvent.PeersConfigured(peers)));
+        started.start(
+                List.of(
+                        new NodeEvent.Endorsed(config.endorsed()),
+                        new NodeEvent.Peers(new PeerEvent.PeersConfigured(peers))));
     }
 
     /** Crashes the process, discarding its timers and pending writes. */
@@ -241,11 +252,8 @@ public final class VirtualNode implements Endpoint {
         if (diskLies) {
             disk.loseLastRecord();
         }
-        core = Optional.empty();
-        busy = false;
-        cpu.dropWork();
-        timers.clear();
-        inbox.clear();
+        process.ifPresent(_ -> network.observer().ended(this));
+        process = Optional.empty();
         network.links().disconnect(this);
     }
 
@@ -258,10 +266,7 @@ public final class VirtualNode implements Endpoint {
 
     @Override
     public void deliver(NodeEvent event) {
-        if (isUp()) {
-            inbox.add(event, cpu.isLimited());
-            processEvents();
-        }
+        process.ifPresent(running -> running.deliver(event));
     }
 
     /** Runs the action after the delay, unless the current process has ended by then. */
@@ -276,68 +281,10 @@ public final class VirtualNode implements Endpoint {
                 });
     }
 
-    private void processEvents() {
-        while (isUp() && !busy && !inbox.isEmpty()) {
-            NodeEvent event = inbox.take();
-            network.observer().beforeEvent(this, event);
-            List<NodeEffect> effects = core.orElseThrow().step(event, clock());
-            cpu.onStep(effects);
-            perform(effects);
-        }
-    }
-
-    /** Performs the effects after the CPU and disk delays; the inbox waits meanwhile. */
-    private void perform(List<NodeEffect> effects) {
-        Duration computing = cpu.runSlice();
-        if (cpu.hasWorkLeft()) {
-            afterBusy(computing, () -> perform(effects));
-            return;
-        }
-        boolean stores = !NodeEffect.writes(effects).isEmpty();
-        Runnable done = stores ? () -> write(effects) : () -> effects.forEach(this::perform);
-        afterBusy(computing.plus(stores ? diskDelay : Duration.ZERO), done);
-    }
-
-    private void afterBusy(Duration delay, Runnable done) {
-        if (delay.isZero()) {
-            done.run();
-            return;
-        }
-        busy = true;
-        afterUnlessCrashed(
-                delay,
-                () -> {
-                    busy = false;
-                    done.run();
-                    processEvents();
-                });
-    }
-
-    private void write(List<NodeEffect> effects) {
-        Optional<CrashPoint> crash =
-                plannedCrash
-                        .filter(planned -> planned.afterWrites() <= writes)
-                        .map(PlannedCrash::moment);
-        writes++;
-        List<NodeEffect> done = crash.map(now -> now.survivingEffects(effects)).orElse(effects);
-        disk.write(NodeEffect.writes(done));
-        core.ifPresent(NodeCore::written);
-        done.forEach(this::perform);
-        if (crash.isPresent()) {
-            plannedCrash = Optional.empty();
-            crash();
-        }
-    }
-
-    private void perform(NodeEffect effect) {
-        network.observer().performed(this, effect);
-        switch (effect) {
-            case Write _,
-                    NodeAction.Answer _,
-                    NodeAction.Notify _,
-                    NodeReport _,
-                    NodeEffect.Restart _ -> {}
-
+    /** Performs an action of the running process. */
+    void perform(NodeAction action) {
+        switch (action) {
+            case NodeAction.Answer _, NodeAction.Notify _, NodeReport _ -> {}
             case NodeAction.Send(List<ConnectionId> to, Message message) -> send(to, message);
             case NodeAction.RecoveryAnswered(_, RecoveryAnswer given) ->
                     answer = Optional.of(given);
@@ -351,20 +298,21 @@ public final class VirtualNode implements Endpoint {
             case NodeAction.HandshakeDone done ->
                     network.links().handshakeDone(done.connection(), done.encoding());
             case NodeAction.Close close -> network.links().close(close.connection());
-            case NodeEffect.Arm(NodeTimer timer, Duration delay) -> arm(timer, delay);
-            case NodeEffect.Stop(ShutdownReason reason) -> stop(reason);
         }
     }
 
-    /** Ends the process after all effects of the current instant have been performed. */
-    private void stop(ShutdownReason reason) {
-        afterUnlessCrashed(
-                Duration.ZERO,
-                () -> {
-                    network.links().shutDown(this);
-                    crash();
-                    whenStopped.accept(reason);
-                });
+    /** Ends a process whose shutdown is complete. */
+    void stopped(ShutdownReason reason) {
+        network.links().shutDown(this);
+        crash();
+        whenStopped.accept(reason);
+    }
+
+    /** Replaces a process that has asked for it. */
+    void restart() {
+        network.links().shutDown(this);
+        crash();
+        start(configuredPeers);
     }
 
     private void send(List<ConnectionId> to, Message intended) {
@@ -381,18 +329,6 @@ public final class VirtualNode implements Endpoint {
             }
             said.forEach(one -> network.links().send(this, connection, one));
         }
-    }
-
-    private void arm(NodeTimer timer, Duration delay) {
-        long number = timersArmed++;
-        timers.put(timer, number);
-        network.after(
-                delay,
-                () -> {
-                    if (timers.remove(timer, number)) {
-                        deliver(new NodeEvent.TimerFired(timer));
-                    }
-                });
     }
 
     @Override

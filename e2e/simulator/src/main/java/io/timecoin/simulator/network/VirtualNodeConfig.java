@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.loop.TickLimits;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.rules.RuleSettings;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -39,6 +41,12 @@ public final class VirtualNodeConfig {
                     MAINNET.bans(),
                     MAINNET.encryption());
 
+    /** About what a busy host takes to schedule a thread, and more than a message takes to arrive. */
+    private static final Duration MAX_WAKE_DELAY = Duration.ofMillis(5);
+
+    /** A few payments, so that the blocks of a scenario take several slices. */
+    private static final int MAX_SHRUNK_SLICE = 48;
+
     private record Counting(SignatureVerifier keys, Runnable counter) implements SignatureVerifier {
         @Override
         public boolean verify(PublicKey key, Bytes message, Signature signature) {
@@ -55,6 +63,8 @@ public final class VirtualNodeConfig {
     private final Set<NodeId> endorsed = new TreeSet<>();
     private Optional<Runnable> signatureCounter = Optional.empty();
     private Slices slices = Slices.DEFAULT;
+    private TickLimits tickLimits = TickLimits.DEFAULT;
+    private Duration maxWakeDelay = Duration.ZERO;
     private String version = "1.0.0";
     private PeerSettings peers = TEST_NETWORK;
     private SyncSettings sync = SyncSettings.DEFAULT;
@@ -88,8 +98,33 @@ public final class VirtualNodeConfig {
         rules = settings;
     }
 
-    public void configure(Slices sizes) {
-        slices = sizes;
+    /** Varies what only speed may depend on: where a tick ends, which events share one, and how long work is sliced. */
+    public void varyScheduling(Random random) {
+        tickLimits = new TickLimits(upTo(TickLimits.DEFAULT.entries(), random), TickLimits.DEFAULT.time());
+        maxWakeDelay = MAX_WAKE_DELAY.multipliedBy(random.nextInt(3)).dividedBy(2);
+        slices =
+                new Slices(
+                        upTo(MAX_SHRUNK_SLICE, random),
+                        upTo(MAX_SHRUNK_SLICE, random),
+                        upTo(MAX_SHRUNK_SLICE, random),
+                        upTo(MAX_SHRUNK_SLICE, random),
+                        upTo(MAX_SHRUNK_SLICE, random),
+                        upTo(Slices.DEFAULT.takeoverBytes(), random),
+                        upTo(Slices.DEFAULT.summedChanges(), random));
+    }
+
+    /** Picks a number from 1 to the maximum, each order of magnitude equally often. */
+    private static int upTo(int max, Random random) {
+        return (int) StrictMath.pow(max + 1.0, random.nextDouble());
+    }
+
+    TickLimits tickLimits() {
+        return tickLimits;
+    }
+
+    /** Returns how long the sleeping event loop takes to wake up this time. */
+    Duration nextWakeDelay(Random random) {
+        return maxWakeDelay.isZero() ? maxWakeDelay : Duration.ofNanos(random.nextLong(maxWakeDelay.toNanos()));
     }
 
     public void runVersion(String text) {

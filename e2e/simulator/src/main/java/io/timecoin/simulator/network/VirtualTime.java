@@ -40,6 +40,11 @@ public final class VirtualTime {
         return now;
     }
 
+    /** Returns the nanoseconds since the start. */
+    long nanos() {
+        return nanos;
+    }
+
     /** Moves the start time back. Call this before any node has started. */
     public void setBack(Duration time) {
         now = now.minus(time);
