@@ -335,8 +335,18 @@ public final class NodeCore implements StateMachine {
         recovery.askForBlocks();
     }
 
-    /** Runs after every event: lets each component act on the new state, and starts the next height if possible. */
+    /**
+     * Runs after every event. Buffered messages can decide a height as it starts, and no event or query may find the chain ahead of the
+     * mempool: approvals of two voter sets could then make up one certificate.
+     */
     private void advance() {
+        do {
+            recheck();
+        } while (processCommitted());
+    }
+
+    /** Lets each component act on the new state, and starts the next height if possible. */
+    private void recheck() {
         processCommitted();
         chainMessages.recheck();
         driver.recheck();
@@ -360,12 +370,15 @@ public final class NodeCore implements StateMachine {
         }
     }
 
-    private void processCommitted() {
-        for (Block block : chain.takeCommitted()) {
+    /** Passes the newly committed blocks to the components, and returns whether there were any. */
+    private boolean processCommitted() {
+        List<Block> blocks = chain.takeCommitted();
+        for (Block block : blocks) {
             finality.committed(block);
             rules.committed(block);
             heartbeats.membersChanged();
         }
+        return !blocks.isEmpty();
     }
 
     private boolean mayApprove() {
