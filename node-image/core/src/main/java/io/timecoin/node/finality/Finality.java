@@ -315,6 +315,7 @@ public final class Finality {
         store.committed(block);
         List<Transaction> newParents = cleaner.committed(block);
         handover.committed(block);
+        rebroadcaster.committed();
         // Switch sets first: no approval from the previous set may count in the new one.
         if (chain.set() != set) {
             beginSet();
@@ -343,7 +344,7 @@ public final class Finality {
                 .expired(backPressure.lastPause())
                 .forEach(pending -> certifier.drop(pending, "no quorum approved it in time"));
         approvals.resend(rebroadcaster.relay(certifier::advance));
-        rebroadcaster.broadcastOldCertificates();
+        rebroadcaster.broadcastCertificates();
         requestUnknownTransactions().ifPresent(step::add);
         handover.tick();
         runProbe();

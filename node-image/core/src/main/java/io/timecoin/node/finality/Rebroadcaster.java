@@ -12,11 +12,14 @@ import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Periodically rebroadcasts pending transactions and their finality certificates (the approvals of a quorum), and finds
@@ -48,10 +51,16 @@ final class Rebroadcaster {
     private static final int MAX_CERTIFIED_PER_ROUND = 2_000;
 
     /**
-     * Maximum certificates of ended sets sent per round. Each is about ten times the size of its transaction, every
+     * Maximum certificates sent per round. Each is about ten times the size of its transaction, every
      * pending transaction may have one after a set change, and few of them resolve a conflict.
      */
-    private static final int MAX_OLD_CERTIFICATES_PER_ROUND = 16;
+    private static final int MAX_CERTIFICATES_PER_ROUND = 16;
+
+    /** On a healthy network, a final payment is in a block within this many (finality.md, Capacity and limits). */
+    private static final int OVERDUE_AFTER_BLOCKS = 6;
+
+    /** When this node committed its latest blocks, oldest first. */
+    private final Deque<Instant> commits = new ArrayDeque<>();
 
     private final FinalityChain chain;
     private final Mempool pool;
@@ -109,21 +118,45 @@ final class Rebroadcaster {
         return approved;
     }
 
-    /** Broadcasts certificates of ended sets to peers that may lack them, least recently sent first. */
-    void broadcastOldCertificates() {
+    /** Notes that a block was committed. */
+    void committed() {
+        commits.add(step.now());
+        if (commits.size() > OVERDUE_AFTER_BLOCKS) {
+            commits.remove();
+        }
+    }
+
+    /**
+     * Broadcasts the certificates that peers may lack, least recently sent first: those of ended sets, and those of payments that blocks
+     * have passed over. A faulty voter may have completed a quorum for this node alone.
+     */
+    void broadcastCertificates() {
         withinLimit(
-                        pool.uncertified().stream()
-                                .filter(pending -> isDue(pending.certificateSentAt()))
-                                .filter(PendingTransaction::isFinal)
+                        Stream.concat(
+                                        pool.uncertified().stream()
+                                                .filter(PendingTransaction::isFinal),
+                                        pool.certified().stream().takeWhile(this::isOverdue))
+                                .filter(pending ->
+                                        pending.isUnconfirmed()
+                                                && isDue(pending.certificateSentAt()))
                                 .sorted(Comparator.comparing(PendingTransaction::certificateSentAt))
-                                .limit(MAX_OLD_CERTIFICATES_PER_ROUND)
+                                .limit(MAX_CERTIFICATES_PER_ROUND)
                                 .toList())
                 .forEach(this::broadcastCertificate);
     }
 
+    private boolean isOverdue(PendingTransaction certified) {
+        return commits.size() == OVERDUE_AFTER_BLOCKS
+                && certified
+                        .state()
+                        .proof()
+                        .filter(proof -> proof.since().isBefore(commits.element()))
+                        .isPresent();
+    }
+
     private void broadcastCertificate(PendingTransaction pending) {
         store.certificate(pending.txid())
-                .ifPresent(old -> step.add(new FinalityEffect.Show(pending.transaction(), old)));
+                .ifPresent(kept -> step.add(new FinalityEffect.Show(pending.transaction(), kept)));
         pending.certificateSentAt(step.now());
     }
 

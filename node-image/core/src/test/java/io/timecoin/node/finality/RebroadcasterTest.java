@@ -41,6 +41,20 @@ class RebroadcasterTest {
         assertThat(shown).containsAll(payments);
     }
 
+    /** A faulty voter may have sent its approval to this node only. */
+    @Test
+    void theCertificateOfAPaymentThatSixBlocksPassedOverIsShown() {
+        certify(world.payment());
+
+        for (int blocks = 0; blocks < 6; blocks++) {
+            assertThat(shownNext()).isEmpty();
+            step(new FinalityEvent.Committed(emptyBlock()));
+        }
+        certify(world.payments(1).getFirst());
+
+        assertThat(shownNext()).containsExactly(world.payment());
+    }
+
     @Test
     void aClockThatIsSetBackDelaysNeitherRebroadcastsNorBlocks() {
         List<Transaction> payments = world.payments(2);

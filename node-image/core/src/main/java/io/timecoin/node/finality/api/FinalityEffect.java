@@ -58,7 +58,7 @@ public sealed interface FinalityEffect {
     /** Send the transaction to all peers. */
     record Relay(Transaction transaction) implements FinalityEffect {}
 
-    /** Broadcast a certificate of an ended set, because it is possible that no masternode has it. */
+    /** Broadcast a certificate, because it is possible that no masternode has it. */
     record Show(Transaction transaction, FinalityCertificate certificate)
             implements FinalityEffect {}
 
