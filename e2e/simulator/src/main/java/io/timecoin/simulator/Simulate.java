@@ -2,20 +2,27 @@ package io.timecoin.simulator;
 
 import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.check.Situation;
+import io.timecoin.simulator.check.SituationCounter;
 import io.timecoin.simulator.check.TracePrinter;
+import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.scenario.Scenario;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Implements {@code timenet sim}, which runs scenarios with successive seeds, once or for a given time.
  *
  * <p>The options are {@code --seed N --scenario S --minutes M --trace}. Without a scenario it runs all of them in turn,
- * the largest only with the first seed. The last output line counts runs, commits and violations.
+ * the largest only with the first seed. The last output line counts runs, commits and violations. Before it, generated runs
+ * count the rare situations that they reached.
  */
 public final class Simulate {
     private static final String USAGE =
@@ -32,6 +39,7 @@ public final class Simulate {
 
     private final SimulateOptions options;
     private final PrintStream out;
+    private final Map<Situation, Long> situations = new EnumMap<>(Situation.class);
     private long runs;
     private long commits;
     private long violations;
@@ -69,13 +77,25 @@ public final class Simulate {
             scenarios = scenarios.stream().filter(scenario -> !scenario.isLarge()).toList();
         } while (!scenarios.isEmpty()
                 && Duration.ofNanos(System.nanoTime() - start).compareTo(options.time()) < 0);
+        if (options.scenarios().contains(Scenario.GENERATED)) {
+            for (Situation situation : Situation.values()) {
+                out.printf("%,9d  %s%n", situations.getOrDefault(situation, 0L), situation.label());
+            }
+        }
         out.printf("%,d runs, %,d commits, %,d violations%n", runs, commits, violations);
         return violations == 0 ? 0 : EXIT_VIOLATION;
     }
 
     private void runOnce(Scenario scenario, long seed) {
-        Simulation simulation =
-                new Simulation(seed, options.trace() ? List.of(new TracePrinter(out)) : List.of());
+        SituationCounter counter = new SituationCounter();
+        List<NetworkObserver> observers = new ArrayList<>();
+        if (scenario == Scenario.GENERATED) {
+            observers.add(counter);
+        }
+        if (options.trace()) {
+            observers.add(new TracePrinter(out));
+        }
+        Simulation simulation = new Simulation(seed, observers);
         runs++;
         try {
             scenario.run(simulation);
@@ -87,6 +107,8 @@ public final class Simulate {
             }
         }
         commits += simulation.commits();
+        counter.counts()
+                .forEach((situation, count) -> situations.merge(situation, count, Long::sum));
     }
 
     /** Describes a failed run, with the command that reproduces it. */

@@ -129,6 +129,31 @@ public final class Spender {
         }
     }
 
+    /** Spends up to this many of the remaining coins at once. */
+    public void burst(int payments) {
+        for (int i = 0; i < payments && !coins.isEmpty(); i++) {
+            spend(coins.removeLast());
+        }
+    }
+
+    /**
+     * Signs two spends of a remaining coin, and submits one to these nodes and the other to the rest, before any can gossip.
+     *
+     * @return both txids, or none if no coin is left
+     */
+    public List<Hash> split(Set<VirtualNode> misled) {
+        if (coins.isEmpty()) {
+            return List.of();
+        }
+        Utxo coin = coins.removeLast();
+        List<Transaction> rivals = List.of(payment(coin), payment(coin));
+        rivals.forEach(rival -> transactions.put(rival.txid(), rival));
+        for (VirtualNode node : network.up()) {
+            node.deliver(new NodeEvent.Submitted(0, rivals.get(misled.contains(node) ? 1 : 0)));
+        }
+        return rivals.stream().map(Transaction::txid).toList();
+    }
+
     private void spend(Utxo coin) {
         Transaction first = payment(coin);
         boolean twice = cheats && random.nextInt(3) == 0;

@@ -6,6 +6,7 @@ import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.simulator.network.ByzantineApprover;
+import io.timecoin.simulator.network.ByzantineLeader;
 import io.timecoin.simulator.network.ByzantineVoter;
 import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.Violation;
@@ -84,6 +85,8 @@ public final class Simulation {
         Invariants holding = new Invariants(network.genesis(), network.keys(), excused::contains);
         invariants.add(holding);
         watching.add(holding);
+        watching.add(new PaymentChecker());
+        watching.add(new ConnectionChecker());
         watching.add(new EndorsementChecker(network.genesis()));
         watching.addAll(observers);
         return network;
@@ -117,6 +120,11 @@ public final class Simulation {
         node.corrupt(
                 new ByzantineVoter(
                         node.signer(), network.genesis().hash(), new Random(random.nextLong())));
+    }
+
+    /** Makes a masternode propose blocks whose payments break the rules. */
+    public void corruptBlocks(VirtualNetwork network, VirtualNode node) {
+        node.corrupt(new ByzantineLeader(node, network.genesis(), new Random(random.nextLong())));
     }
 
     /** Makes a masternode Byzantine outside consensus, so that it reports the bait as locked. */

@@ -72,7 +72,7 @@ public final class ByzantineVoter {
     private List<Message> proposals(BlockProposal honest, ConnectionId to) {
         Block other = otherHeader(honest.block());
         alternative = Optional.of(other);
-        Message second = propose(parsed(ConsensusWire.parse(honest)), other);
+        Message second = propose(honest, other, signer, chainId);
         return switch (random.nextInt(4)) {
             case 0 -> List.of();
             case 1 -> List.of(second, honest);
@@ -80,7 +80,9 @@ public final class ByzantineVoter {
         };
     }
 
-    private Message propose(Proposal honest, Block block) {
+    /** Signs a proposal of another block for the same round. */
+    static Message propose(BlockProposal original, Block block, Signer signer, Hash chainId) {
+        Proposal honest = parsed(ConsensusWire.parse(original));
         Bytes signed =
                 SignedBytes.proposal(
                         chainId, honest.height(), honest.round(), block, honest.validRound());

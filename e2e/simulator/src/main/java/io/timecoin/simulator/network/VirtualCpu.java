@@ -72,7 +72,8 @@ public final class VirtualCpu {
 
     /** Returns the part of this work that fits in one slice at the current speed. */
     Duration sliceOf(Duration work) {
-        return Duration.ofNanos(Math.min(work.toNanos(), Math.round((double) SLICE.toNanos() * speed)));
+        return Duration.ofNanos(
+                Math.min(work.toNanos(), Math.round((double) SLICE.toNanos() * speed)));
     }
 
     /** Returns how long a background thread encodes UTXO changes. It is never zero, so that events can intervene. */

@@ -24,6 +24,7 @@ public final class VirtualNetwork {
     /** Time between two slots, unless a scenario chooses another. */
     public static final Duration BLOCK_INTERVAL = Duration.ofSeconds(2);
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int FIRST_PORT = 24_100;
 
     private final Random random;
@@ -205,6 +206,17 @@ public final class VirtualNetwork {
     public void await(Duration limit, BooleanSupplier condition, String sentence) {
         if (!runUntil(condition, limit)) {
             throw new Violation("not within " + limit + ": " + sentence);
+        }
+    }
+
+    /** Like {@link #await}, for a condition that is too expensive to check after every action. */
+    public void poll(Duration limit, BooleanSupplier condition, String sentence) {
+        Instant deadline = now().plus(limit);
+        while (!condition.getAsBoolean()) {
+            if (!now().isBefore(deadline)) {
+                throw new Violation("not within " + limit + ": " + sentence);
+            }
+            run(POLL_INTERVAL);
         }
     }
 

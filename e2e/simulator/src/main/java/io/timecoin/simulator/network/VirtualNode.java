@@ -178,6 +178,10 @@ public final class VirtualNode implements Endpoint {
         lies.add((message, _) -> liar.tamper(message));
     }
 
+    public void corrupt(ByzantineLeader liar) {
+        lies.add((message, _) -> List.of(liar.tamper(message)));
+    }
+
     public boolean isByzantine() {
         return !lies.isEmpty();
     }
@@ -222,9 +226,12 @@ public final class VirtualNode implements Endpoint {
         defect = mistake;
     }
 
-    /** Cancels a planned crash. */
+    /** Cancels a planned crash. One that has struck takes effect now. */
     public void cancelCrash() {
         crashes.cancel();
+        if (process.filter(VirtualProcess::isKilled).isPresent()) {
+            crash();
+        }
     }
 
     /** Erases everything stored, except the key. */
@@ -237,7 +244,8 @@ public final class VirtualNode implements Endpoint {
         NodeSettings settings = config.settings(network.genesis(), signer, address, clock());
         SignatureVerifier verifier = config.verifier(network.keys(), cpu);
         configuredPeers = peers;
-        VirtualProcess started = new VirtualProcess(this, network, new NodeCore(settings, verifier, disk.load()));
+        VirtualProcess started =
+                new VirtualProcess(this, network, new NodeCore(settings, verifier, disk.load()));
         process = Optional.of(started);
         network.observer().started(this);
         started.start(
@@ -257,10 +265,11 @@ public final class VirtualNode implements Endpoint {
         network.links().disconnect(this);
     }
 
-    /** Requests a recovery step and returns the answer; the disk must not be slow. */
+    /** Requests a recovery step and returns the answer; neither CPU nor disk may be slow. */
     public RecoveryAnswer requestRecovery(RecoveryRequest request) {
         answer = Optional.empty();
         deliver(new NodeEvent.RecoveryRequested(0, request));
+        network.await(Duration.ZERO, () -> answer.isPresent(), "the request is answered");
         return answer.orElseThrow();
     }
 
@@ -269,8 +278,8 @@ public final class VirtualNode implements Endpoint {
         process.ifPresent(running -> running.deliver(event));
     }
 
-    /** Runs the action after the delay, unless the current process has ended by then. */
-    void afterUnlessCrashed(Duration delay, Runnable action) {
+    /** Runs the action after the delay, unless the node has started or crashed by then. */
+    public void afterUnlessCrashed(Duration delay, Runnable action) {
         int current = incarnation;
         network.after(
                 delay,

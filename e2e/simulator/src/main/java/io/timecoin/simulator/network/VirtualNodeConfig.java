@@ -100,7 +100,9 @@ public final class VirtualNodeConfig {
 
     /** Varies what only speed may depend on: where a tick ends, which events share one, and how long work is sliced. */
     public void varyScheduling(Random random) {
-        tickLimits = new TickLimits(upTo(TickLimits.DEFAULT.entries(), random), TickLimits.DEFAULT.time());
+        tickLimits =
+                new TickLimits(
+                        upTo(TickLimits.DEFAULT.entries(), random), TickLimits.DEFAULT.time());
         maxWakeDelay = MAX_WAKE_DELAY.multipliedBy(random.nextInt(3)).dividedBy(2);
         slices =
                 new Slices(
@@ -118,13 +120,19 @@ public final class VirtualNodeConfig {
         return (int) StrictMath.pow(max + 1.0, random.nextDouble());
     }
 
+    public Slices slices() {
+        return slices;
+    }
+
     TickLimits tickLimits() {
         return tickLimits;
     }
 
     /** Returns how long the sleeping event loop takes to wake up this time. */
     Duration nextWakeDelay(Random random) {
-        return maxWakeDelay.isZero() ? maxWakeDelay : Duration.ofNanos(random.nextLong(maxWakeDelay.toNanos()));
+        return maxWakeDelay.isZero()
+                ? maxWakeDelay
+                : Duration.ofNanos(random.nextLong(maxWakeDelay.toNanos()));
     }
 
     public void runVersion(String text) {

@@ -38,6 +38,7 @@ final class VirtualProcess implements StateMachine {
     private long wakeAtNanos = Long.MAX_VALUE;
 
     private boolean diesWhileSending;
+    private boolean isKilled;
     private Optional<ShutdownReason> stopping = Optional.empty();
 
     VirtualProcess(VirtualNode node, VirtualNetwork network, NodeCore core) {
@@ -47,11 +48,18 @@ final class VirtualProcess implements StateMachine {
         this.timeline = new TickTimeline(node, network.time());
         // Virtual links have no flow control.
         this.inbox = new Inbox(timeline, () -> {}, () -> {});
-        this.loop = new EventLoop(this, this::store, this::act, inbox, timeline, node.config().tickLimits());
+        this.loop =
+                new EventLoop(
+                        this, this::store, this::act, inbox, timeline, node.config().tickLimits());
     }
 
     NodeCore core() {
         return core;
+    }
+
+    /** Whether it was killed in a tick whose time is still passing. */
+    boolean isKilled() {
+        return isKilled;
     }
 
     /** Starts the loop, with these events in its inbox. */
@@ -77,7 +85,8 @@ final class VirtualProcess implements StateMachine {
         for (NodeEffect effect : effects) {
             switch (effect) {
                 case Write _, NodeAction _ -> {}
-                case NodeEffect.Arm _, NodeEffect.Restart _ -> network.observer().performed(node, effect);
+                case NodeEffect.Arm _, NodeEffect.Restart _ ->
+                        network.observer().performed(node, effect);
                 case NodeEffect.Stop(ShutdownReason reason) -> {
                     stopping = Optional.of(reason);
                     network.observer().performed(node, effect);
@@ -110,7 +119,8 @@ final class VirtualProcess implements StateMachine {
     }
 
     private void act(List<NodeAction> intended) {
-        List<NodeAction> actions = diesWhileSending ? CrashPoint.halfOfTheSends(intended) : intended;
+        List<NodeAction> actions =
+                diesWhileSending ? CrashPoint.halfOfTheSends(intended) : intended;
         if (!actions.isEmpty()) {
             actions.forEach(action -> network.observer().performed(node, action));
             timeline.addOutput(() -> actions.forEach(node::perform));
@@ -136,18 +146,18 @@ final class VirtualProcess implements StateMachine {
 
     private void run(Runnable tick) {
         isBusy = true;
-        Runnable ended = this::tickEnded;
         try {
             tick.run();
         } catch (Killed _) {
-            ended = node::crash;
+            isKilled = true;
         }
-        timeline.play(ended);
+        timeline.play(isKilled ? node::crash : this::tickEnded);
     }
 
     private void tickEnded() {
         if (loop.exitReason().isPresent()) {
-            node.afterUnlessCrashed(Duration.ZERO, () -> stopping.ifPresentOrElse(node::stopped, node::restart));
+            node.afterUnlessCrashed(
+                    Duration.ZERO, () -> stopping.ifPresentOrElse(node::stopped, node::restart));
         } else if (inbox.size() > 0) {
             node.afterUnlessCrashed(Duration.ZERO, () -> run(loop::tick));
         } else {
@@ -157,13 +167,14 @@ final class VirtualProcess implements StateMachine {
     }
 
     private void sleep() {
-        loop.nanosToNextTimer().ifPresent(nanos -> {
-            long at = timeline.nanoTime() + nanos;
-            if (at < wakeAtNanos) {
-                wakeAtNanos = at;
-                node.afterUnlessCrashed(Duration.ofNanos(nanos), () -> timerDue(at));
-            }
-        });
+        loop.nanosToNextTimer()
+                .ifPresent(nanos -> {
+                    long at = timeline.nanoTime() + nanos;
+                    if (at < wakeAtNanos) {
+                        wakeAtNanos = at;
+                        node.afterUnlessCrashed(Duration.ofNanos(nanos), () -> timerDue(at));
+                    }
+                });
     }
 
     private void timerDue(long at) {

@@ -57,18 +57,19 @@ final class PaymentScenarios {
 
     /** Requires that no final payment is lost and no coin is certified twice. */
     static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
-        network.await(
+        network.poll(
                 SETTLE_TIMEOUT.multipliedBy(
                         network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL)),
-                () -> network.nodes().stream().allMatch(node -> isSettled(network, node)),
+                () -> isSettled(network),
                 "all that is certified is in a block at every node");
         checkCertificates(simulation, network, spender);
     }
 
-    private static boolean isSettled(VirtualNetwork network, VirtualNode node) {
+    private static boolean isSettled(VirtualNetwork network) {
         Set<Hash> certified = new TreeSet<>();
         network.nodes().forEach(other -> certified.addAll(other.disk().certified()));
-        return node.disk().transactions().containsAll(certified);
+        return network.nodes().stream()
+                .allMatch(node -> node.disk().transactions().containsAll(certified));
     }
 
     private static void checkCertificates(

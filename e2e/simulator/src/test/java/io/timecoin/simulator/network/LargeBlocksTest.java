@@ -84,13 +84,17 @@ class LargeBlocksTest {
     @Test
     void theBlockIsDecidedAfterEachNodeHasCrashedBetweenTwoSlices() {
         atFirstPause =
-                node -> {
-                    // If the proposal were lost too, a later leader could rightly propose no
-                    // payments.
-                    network.links().shutDown(node);
-                    node.crash();
-                    network.start(node);
-                };
+                node ->
+                        network.after(
+                                Duration.ZERO,
+                                () -> {
+                                    // If the proposal were lost too, a later leader could rightly
+                                    // propose no
+                                    // payments.
+                                    network.links().shutDown(node);
+                                    node.crash();
+                                    network.start(node);
+                                });
 
         awaitBlock();
 
@@ -176,7 +180,7 @@ class LargeBlocksTest {
         }
         if (effect instanceof NodeEffect.Arm(NodeTimer.ValidationDue _, _)) {
             if (!pauses.contains(node)) {
-                network.after(Duration.ZERO, () -> atFirstPause.accept(node));
+                atFirstPause.accept(node);
             }
             pauses.add(node);
         }

@@ -84,7 +84,13 @@ class ScenarioTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Scenario.class,
-            names = {"EVERY_SLOT", "RANDOM_FAULTS", "RANDOM_FAULTS_AND_LIES", "ASYNCHRONOUS"})
+            names = {
+                "EVERY_SLOT",
+                "RANDOM_FAULTS",
+                "RANDOM_FAULTS_AND_LIES",
+                "ASYNCHRONOUS",
+                "GENERATED"
+            })
     void isTheSameWithTheSameSeed(Scenario scenario) {
         EffectDigest first = new EffectDigest();
         EffectDigest second = new EffectDigest();
@@ -155,45 +161,6 @@ class ScenarioTest {
     @Tag("slow")
     void aVoterIsUnseatedThoughItsLastVoteCameAfterTheBlock(long seed) {
         run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
-    }
-
-    /** A faulty voter completed a quorum of prevotes for one node only, whose lock then failed round after round. */
-    @ParameterizedTest
-    @ValueSource(longs = 2_028)
-    @Tag("slow")
-    void aQuorumOfPrevotesThatOneNodeSawReachesTheOthers(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = 2_069)
-    @Tag("slow")
-    void prunedNodesWithALiarRecoverFromCrashesAndPartitionsDuringMembershipChanges(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
-    /** The liar never answered a request that its false height had caused, and sync waited 80 s for it. */
-    @ParameterizedTest
-    @ValueSource(longs = 13_157)
-    @Tag("slow")
-    void aRequestOnAFalseHeightDoesNotStallSync(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
-    /** The simulator ran a step that had begun on a starved CPU to its end at that speed, long after the repair. */
-    @ParameterizedTest
-    @ValueSource(longs = 30_663)
-    @Tag("slow")
-    void theEndOfASlowdownSpeedsUpTheRunningStep(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
-    /** Two of four clocks were fast, so the next slot was 29 s away when they were corrected. */
-    @ParameterizedTest
-    @ValueSource(longs = 30_911)
-    @Tag("slow")
-    void paymentsAreConfirmedAfterFastClocksRanTheChainAhead(long seed) {
-        run(Scenario.GENERATED, seed);
     }
 
     private static void run(Scenario scenario, long seed) {

@@ -1,0 +1,33 @@
+package io.timecoin.simulator.check;
+
+import java.util.Locale;
+
+/** Lists the rare situations that generated scenarios must reach: a run without violations says nothing about the others. */
+public enum Situation {
+    /** A proposal is large enough that each pass over it is a step of its own. */
+    DEFERRED_PROPOSAL,
+    /** A node crashes between two such passes, or between the slices that follow them. */
+    CRASH_WITH_DEFERRED_PROPOSAL,
+    /** A node crashes between two slices of a block that was not deferred. */
+    CRASH_BETWEEN_VALIDATION_SLICES,
+    CRASH_BEFORE_COMMIT_TURN,
+    CRASH_DURING_COMMIT_PREPARATION,
+    CRASH_BETWEEN_CLEANING_SLICES,
+    CRASH_BETWEEN_TAKEOVER_SLICES,
+    CRASH_BETWEEN_SYNC_SLICES,
+    /** A node that had blocks starts without any. */
+    LOST_DISK,
+    /** A voter holds back votes and approvals, because its store may lack some that it sent. */
+    ABSTENTION,
+    /** A takeover finds two spends of one coin. */
+    TAKEOVER_WITH_RIVAL,
+    /** A reported payment arrives in the tick that checks it, so the store does not have it yet. */
+    TAKEOVER_OF_UNWRITTEN_PAYMENT,
+    DUPLICATE_CONNECTION_DURING_SYNC,
+    SYNC_CLOSES_PEER;
+
+    /** Returns the name in reports. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}
