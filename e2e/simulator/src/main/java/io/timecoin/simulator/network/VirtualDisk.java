@@ -78,7 +78,8 @@ public final class VirtualDisk {
         missedSlots = 0;
         absences = Map.of();
         membership = Membership.genesis(genesis.memberSet());
-        commit(CertifiedBlock.genesis(genesis), ChainState.genesis(genesis), genesis.changes());
+        head = ChainState.genesis(genesis);
+        commit(CertifiedBlock.genesis(genesis), head, genesis.changes());
     }
 
     /** Prunes the blocks below the height, except the genesis block and the head. */

@@ -2,9 +2,16 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.status.NodeStatus.Payments;
+import io.timecoin.node.wire.BlockMessage.BlockResponse;
+import io.timecoin.node.wire.Message;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
@@ -39,6 +46,42 @@ class DiskSnapshotsTest {
         assertThat(node.status().readiness().reason())
                 .contains("signs again after height")
                 .doesNotContain(PROCEDURE);
+    }
+
+    @Test
+    void aSnapshotIsAlsoDetectedIfConsensusDeliversTheBlockBeforeSyncDoes() {
+        VirtualNetwork network = afterTheFirstLongBlock();
+        VirtualNode node = network.node(0);
+        VirtualNode peer = network.node(1);
+        VirtualDisk snapshot = node.disk().snapshot();
+        network.run(LONG_INTERVAL);
+        CertifiedBlock missed = peer.disk().load().blocks().block(peer.height()).orElseThrow();
+        putBack(node, snapshot);
+        network.partition(Set.of(node));
+        network.start(node);
+        network.run(Duration.ofSeconds(15));
+        network.heal();
+        network.await(
+                Duration.ofMinutes(1), () -> !node.status().peers().isEmpty(), node + " connects");
+        assertThat(node.height()).isLessThan(missed.height());
+        network.partition(Set.of(node));
+
+        for (VirtualNode voter : network.nodes().subList(1, 4)) {
+            network.links()
+                    .connection(node, voter)
+                    .ifPresent(from -> {
+                        tell(node, from, ConsensusWire.toWire(missed.certificate()));
+                        tell(node, from, new BlockResponse(missed.block()));
+                    });
+        }
+        network.run(Duration.ofSeconds(1));
+
+        assertThat(node.height()).isEqualTo(missed.height());
+        assertThat(node.status().payments().reason()).isEqualTo(Payments.ABSTAINS);
+    }
+
+    private static void tell(VirtualNode node, ConnectionId from, Message message) {
+        node.deliver(new NodeEvent.Peers(new PeerEvent.MessageReceived(from, message)));
     }
 
     @ParameterizedTest(name = "restarted meanwhile: {0}")

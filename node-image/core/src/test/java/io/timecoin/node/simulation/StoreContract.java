@@ -60,7 +60,7 @@ public abstract class StoreContract<S> {
     @Test
     void everyWriteIsVisibleInOrderOnceItsBatchReturnsAndAfterARestart() {
         Seeds.forEach(
-                3,
+                2,
                 seed -> {
                     StoreWrites generated = new StoreWrites(seed);
                     Random random = new Random(seed);

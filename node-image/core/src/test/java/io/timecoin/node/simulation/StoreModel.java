@@ -29,7 +29,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -259,8 +258,7 @@ final class StoreModel {
         assertThat(Set.copyOf(found.unspent().findAll(outpoints)))
                 .isEqualTo(
                         outpoints.stream()
-                                .map(unspent::get)
-                                .filter(Objects::nonNull)
+                                .flatMap(outpoint -> unspent(outpoint).stream())
                                 .collect(Collectors.toSet()));
         for (OutPoint outpoint : outpoints) {
             assertThat(found.unspent().find(outpoint)).isEqualTo(unspent(outpoint));
