@@ -151,6 +151,38 @@ class AdmissionTest extends ScriptedVoters {
         assertThat(mempool()).isEmpty();
     }
 
+    @Test
+    void aPaymentThatOnlyWaitsForItsParentDoesNotYield() {
+        Transaction parent = world.payments(1).getFirst();
+        gossip(parent);
+        gossip(join(new OutPoint(parent.txid(), 0), payment));
+
+        assertThat(refusal(payment)).isEqualTo(SubmissionOutcome.Reason.CONFLICT);
+    }
+
+    @Test
+    void aPaymentWithAStoredCertificateDisplacesItsRival() {
+        changeSet();
+        gossip(rival);
+
+        show(payment, 0);
+
+        assertThat(mempool()).containsExactly(payment);
+    }
+
+    @Test
+    void aBlockRemovesAPaymentThatIsNotCertifiedHereForGoodAndFreesItsChild() {
+        Transaction child = world.paymentAfter(payment);
+        gossip(payment);
+        gossip(child);
+
+        take(world.commit(NOW, payment));
+        gossip(payment);
+
+        assertThat(mempool()).containsExactly(child);
+        assertThat(approvedAfter()).containsExactly(child.txid());
+    }
+
     private Transaction spendOf(Transaction parent, int vout) {
         return world.signed(List.of(new OutPoint(parent.txid(), vout)), 1, OneApprover.COIN / 2);
     }

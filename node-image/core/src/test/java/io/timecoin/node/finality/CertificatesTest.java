@@ -7,11 +7,14 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.PendingView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -164,5 +167,70 @@ class CertificatesTest extends ScriptedVoters {
         assertThat(node.contents().selectForBlock(NOW, bytes, false).transactions())
                 .as("before the others have the certificates")
                 .isEmpty();
+    }
+
+    @Test
+    void aNewerCertificateOfAnEndedSetReplacesAnOlderOneUntilItsPaymentIsInABlock() {
+        Transaction confirmed = world.payments(1).getFirst();
+        changeSet();
+        world.beginSet(4);
+        take(world.commit(NOW, confirmed));
+
+        show(payment, 0);
+        show(payment, 1);
+        show(confirmed, 1);
+
+        assertThat(world.disk.certificates().values())
+                .containsExactly(world.certificate(payment, 1));
+    }
+
+    @Test
+    void aPaymentIsRequestedFromItsApproversOnceTheyAreAQuorum() {
+        FinalityEffect request =
+                new FinalityEffect.Ask(
+                        List.of(payment.txid()),
+                        Stream.of(1, 2, 3).map(world::key).sorted().toList());
+        List<FinalityEvent> approvals =
+                world.approvals(payment, 3).stream()
+                        .<FinalityEvent>map(FinalityEvent.Approved::new)
+                        .toList();
+
+        assertThat(world.tick(node, approvals, NOW)).containsExactly(request);
+        assertThat(take(RESEND)).contains(request);
+
+        approveAtOthers(world.secondPayment(), 1);
+        gossip(payment);
+        assertThat(take(RESEND)).doesNotContain(request);
+    }
+
+    @Test
+    void subscribersHearThatAPaymentIsAcceptedOrFinalAndThatItsRivalIsDropped() {
+        gossip(world.secondPayment());
+
+        assertThat(only(FinalityEffect.Notify.class, show(payment, 0)))
+                .map(FinalityEffect.Notify::notice)
+                .filteredOn(notice -> !(notice instanceof FinalityNotice.OutputChanged))
+                .hasExactlyElementsOfTypes(
+                        FinalityNotice.Dropped.class,
+                        FinalityNotice.Accepted.class,
+                        FinalityNotice.Finalized.class);
+    }
+
+    @ParameterizedTest(name = "in the same set: {0}")
+    @ValueSource(booleans = {false, true})
+    void aStoredCertificateConvictsItsSignerOfApprovingARivalOnlyInTheSameSet(boolean isSameSet) {
+        Transaction rival = join(world.payments(1).getFirst().spends().getFirst(), payment);
+        show(payment, 0);
+        if (!isSameSet) {
+            changeSet();
+        }
+        take(new FinalityEvent.Approved(world.approvals(rival, 2).getLast()));
+
+        assertThat(only(FinalityEffect.FoundEvidence.class, gossip(rival)))
+                .map(found -> (Evidence.TwoApprovals) found.evidence())
+                .hasSize(isSameSet ? 1 : 0)
+                .allMatch(evidence ->
+                        evidence.signer().equals(world.key(2))
+                                && payment.spends().contains(evidence.output()));
     }
 }

@@ -65,16 +65,17 @@ class LockConflictsTest extends ScriptedVoters {
         assertThat(approvedAfter()).containsExactly(payment.txid());
     }
 
+    /** A full mempool refuses even a final payment; a bad signature does the same at less cost. */
     @Test
-    void aReportedRivalDoesNotContestALockedFinalPaymentThatTheMempoolLacks() {
-        world.disk.saveLocks(payment, 1);
-        world.disk.certificates().put(payment.txid(), world.certificate(payment, 0));
-        world.beginSet(5);
-        take(world.commit(NOW));
+    void aReportedRivalDoesNotContestALockedFinalPaymentThatTheMempoolRefuses() {
+        Transaction refused = unsigned(payment);
+        world.disk.saveLocks(refused, 1);
+        world.disk.certificates().put(refused.txid(), world.certificate(refused, 0));
+        changeSet();
 
         take(new FinalityEvent.Recovered(1, List.of(rival), List.of()));
 
-        assertThat(holderOfInput(payment)).contains(payment.txid());
+        assertThat(holderOfInput(refused)).contains(refused.txid());
     }
 
     @Test
@@ -145,6 +146,31 @@ class LockConflictsTest extends ScriptedVoters {
                         1, List.of(payment, rival), List.of(world.certificate(rival, 0))));
 
         assertThat(approvedAfter()).containsExactly(rival.txid());
+    }
+
+    @Test
+    void aCertificateInTheStatementsReplacesTheOwnLockOfARival() {
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+        changeSet();
+
+        List<FinalityEffect> effects =
+                take(
+                        new FinalityEvent.Recovered(
+                                1, List.of(rival), List.of(world.certificate(rival, 0))));
+
+        assertThat(holderOfInput(rival)).contains(rival.txid());
+        assertThat(effects).doesNotHaveAnyElementsOfTypes(FinalityEffect.LateConflict.class);
+    }
+
+    @Test
+    void aContestedPaymentThatOthersCertifyIsNotApprovedAfterARestart() {
+        contest();
+        show(payment, 1);
+
+        restart();
+
+        assertThat(includable()).containsExactly(payment);
+        assertThat(node.newestApprovals()).isEmpty();
     }
 
     private void contest() {

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What masternode 0 reports about an ended set, and which reports of others count. */
 class LockReportsTest extends ScriptedVoters {
@@ -211,6 +213,117 @@ class LockReportsTest extends ScriptedVoters {
 
         assertThat(node.adoptedSet()).isOne();
         assertThat(node.lockedTransactions()).isEmpty();
+    }
+
+    @Test
+    void statementsAreTakenOverInOneStep() {
+        changeSet();
+
+        assertThat(node.step(new FinalityEvent.Recovered(1, List.of(payment), List.of()), NOW))
+                .contains(new FinalityEffect.Adopted(1));
+    }
+
+    @ParameterizedTest(name = "the payment arrives first: {0}")
+    @ValueSource(booleans = {false, true})
+    void aPaymentThatARunningTakeoverDidNotStoreCompletesNoReport(boolean arrivesFirst) {
+        List<FinalityEvent> events =
+                List.of(
+                        new FinalityEvent.Gossiped(payment, false),
+                        world.report(REPORTER, 1, List.of(payment)).getFirst());
+        report(REPORTER, List.of());
+        changeSetWithoutSlices();
+        world.tick(node, arrivesFirst ? events : events.reversed(), NOW);
+        take(new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER));
+
+        world.beginSet(4);
+        take(world.commit(NOW));
+        take(world.report(1, 1, false));
+
+        assertThat(node.adoptedSet()).isOne();
+    }
+
+    @Test
+    void aPaymentThatExceedsTheWritesOfATickCompletesNoReport() {
+        List<Transaction> large = Stream.generate(() -> world.sweep(5_600)).limit(5).toList();
+        changeSet();
+        world.report(REPORTER, large).forEach(this::take);
+
+        world.tick(
+                node,
+                large.stream()
+                        .<FinalityEvent>map(next -> new FinalityEvent.Gossiped(next, false))
+                        .toList(),
+                NOW);
+
+        assertThat(world.disk.reportedPayments()).hasSize(4);
+        assertThat(take(RESEND))
+                .contains(
+                        new FinalityEffect.Ask(
+                                List.of(large.getLast().txid()), List.of(world.key(REPORTER))));
+    }
+
+    @Test
+    void paymentsThatAreLockedStoredOrInABlockAreNotRequested() {
+        List<Transaction> held = world.payments(3);
+        world.disk.saveLocks(held.get(0), 1);
+        take(world.commit(NOW, held.get(1)));
+        restart();
+        report(2, List.of(held.get(2)));
+        resendAfter(Duration.ofMinutes(11));
+
+        assertThat(take(world.report(REPORTER, held).getFirst())).isEmpty();
+    }
+
+    @Test
+    void aReportOfASetThatIsTakenOverOrHasNotBegunIsIgnored() {
+        handOver(List.of());
+
+        assertThat(take(world.report(2, 0, List.of(payment)).getFirst())).isEmpty();
+        assertThat(take(world.report(2, 2, List.of(payment)).getFirst())).isEmpty();
+    }
+
+    @ParameterizedTest(name = "it votes in the next set: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNodeThatDidNotVoteInASetOnlyForwardsItsLocksAndOnlyAsAVoter(boolean returns) {
+        world.beginSet(List.of(1, 2, 3));
+        take(world.commit(NOW));
+        List.of(1, 2).forEach(voter -> take(world.report(voter, 0, false)));
+        world.beginSet(List.of(returns ? 0 : 4, 1, 2, 3));
+        take(world.commit(NOW));
+        assertThat(node.reportOf(1)).isEmpty();
+
+        List.of(1, 2).forEach(voter -> take(world.report(voter, 1, false)));
+
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(node.reportOf(1)).hasSize(returns ? 1 : 0);
+    }
+
+    @Test
+    void theBlockThatBringsTheParentOfAWaitingPaymentDoesNotExpireIt() {
+        Transaction child = world.paymentAfter(payment);
+        handOver(List.of(child));
+
+        take(world.commit(NOW.plus(Duration.ofHours(2)), payment));
+
+        assertThat(node.lockedTransactions()).containsExactly(child);
+    }
+
+    @Test
+    void aWaitingPaymentDoesNotExpireDuringTheNextTakeover() {
+        Transaction child = world.paymentAfter(payment);
+        handOver(List.of(child));
+        world.beginSet(4);
+
+        world.tick(
+                node,
+                List.of(
+                        world.commit(NOW),
+                        world.report(1, 1, false),
+                        world.report(2, 1, List.of(child)).getFirst(),
+                        world.commit(NOW.plus(Duration.ofHours(2)))),
+                NOW);
+
+        assertThat(world.disk.reportedPayments()).hasSize(1);
     }
 
     private void changeSetWithoutSlices() {

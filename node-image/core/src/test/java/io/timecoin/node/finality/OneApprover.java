@@ -229,8 +229,12 @@ final class OneApprover {
 
     /** The parts of a masternode's report about set 0. */
     List<FinalityEvent> report(int number, List<Transaction> payments) {
+        return report(number, 0, payments);
+    }
+
+    List<FinalityEvent> report(int number, long set, List<Transaction> payments) {
         List<Hash> txids = payments.stream().map(Transaction::txid).toList();
-        return LockReport.sign(FinalityWorld.CHAIN, 0, txids, false, signers.get(number)).stream()
+        return LockReport.sign(FinalityWorld.CHAIN, set, txids, false, signers.get(number)).stream()
                 .<FinalityEvent>map(FinalityEvent.Reported::new)
                 .toList();
     }

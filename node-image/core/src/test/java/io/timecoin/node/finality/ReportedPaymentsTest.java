@@ -307,6 +307,15 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(world.disk.reportedPayments()).isEmpty();
     }
 
+    @Test
+    void aReportedPaymentThatWasInTheMempoolWithoutALockIsLocked() {
+        gossip(world.payment());
+
+        handOver(List.of(world.payment()));
+
+        assertThat(holderOfInput(world.payment())).contains(world.payment().txid());
+    }
+
     /** Prepares a process whose store has completed the handover without checking the payment, as 1.2.0 could. */
     private void leaveUnchecked(Transaction payment) {
         PublicKey reporter = new StubSignatures().signer("reporter").publicKey();

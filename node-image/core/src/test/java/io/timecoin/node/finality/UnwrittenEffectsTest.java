@@ -145,8 +145,11 @@ class UnwrittenEffectsTest {
 
         store.committed(OneApprover.block(NOW, List.of(payment)));
 
+        assertThat(store.isSpent(payment.spends().getFirst())).isTrue();
         assertThat(store.isInBlock(payment.txid())).isTrue();
-        assertThat(store.isInBlock(world.secondPayment().txid())).isFalse();
+
+        store.committed(OneApprover.block(NOW, List.of(world.secondPayment())));
+        assertThat(store.isInBlock(world.secondPayment().txid())).isTrue();
     }
 
     @Test
@@ -157,6 +160,37 @@ class UnwrittenEffectsTest {
         store.saveCertificate(certificate);
 
         assertThat(store.pendingCertificate(certificate.txid())).contains(certificate);
+    }
+
+    @Test
+    void aPaymentThatLostInAnUnwrittenBlockContestsNothing() {
+        Transaction payment = world.payment();
+        Transaction winner = world.payments(1).getFirst();
+        world.disk.saveLocks(
+                world.signed(
+                        List.of(payment.spends().getFirst(), winner.spends().getFirst()),
+                        1,
+                        OneApprover.COIN),
+                1);
+        world.beginSet(5);
+
+        List<FinalityEffect> effects =
+                tick(
+                        new FinalityEvent.Committed(OneApprover.block(NOW, List.of(winner))),
+                        new FinalityEvent.Recovered(1, List.of(payment), List.of()),
+                        APPROVE);
+
+        assertThat(effects).anyMatch(approves(payment));
+    }
+
+    @Test
+    void whatTheStoreDeletesIsGoneOnceItWasWritten() {
+        Transaction loser = world.secondPayment();
+        tick(new FinalityEvent.Submitted(0, loser), APPROVE);
+
+        tick(world.commit(NOW, world.payment()));
+
+        assertThat(node.contents().known(loser.txid())).isEmpty();
     }
 
     private static ReportedPayment unchecked(Transaction payment) {

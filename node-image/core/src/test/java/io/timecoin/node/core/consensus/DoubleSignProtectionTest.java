@@ -1,0 +1,220 @@
+package io.timecoin.node.core.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.TestGenesis;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.consensus.ConsensusStep;
+import io.timecoin.node.core.UnconnectedNode;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.crypto.TestKeys;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.simulated.MemoryFinalityStore;
+import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Step;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A node starts at height 10 with a consensus record that is current, stale or lost. */
+class DoubleSignProtectionTest {
+    private static final long HEAD = 10;
+    private static final int ROUND = 1;
+    private static final Hash BLOCK = Sha256.hash(Bytes.utf8("block"));
+    private static final long ABSTAINS_THROUGH = HEAD + DoubleSignProtection.ABSTAINED_HEIGHTS;
+    private static final long APPROVES_ABOVE = ABSTAINS_THROUGH + NodeStatus.Chain.RECENT;
+
+    private final Genesis genesis = TestGenesis.ofFour();
+    private final PublicKey voter = genesis.memberSet().keys().first();
+    private final PublicKey other = genesis.memberSet().keys().last();
+    private final MemoryFinalityStore disk = new MemoryFinalityStore();
+    private final Step<NodeEffect> step = new Step<>();
+
+    @Test
+    void withACurrentRecordAVoterSignsAndApprovesAtOnce() {
+        ConsensusRecord record = locked(HEAD + 1, Optional.empty());
+        DoubleSignProtection guard = start(voter, voter, Optional.of(record));
+
+        assertThat(guard.needsQuorum()).isFalse();
+        assertThat(guard.isIntact()).isTrue();
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+        assertThat(guard.abstainsThrough()).isEmpty();
+        assertThat(guard.record()).contains(record);
+    }
+
+    @Test
+    void withoutARecordAKeyThatSignedRecentlyAbstainsFromTwoHeightsAndApprovesMuchLater() {
+        DoubleSignProtection guard = start(voter, voter, Optional.empty());
+        assertThat(guard.needsQuorum()).isTrue();
+        assertThat(guard.isIntact()).isFalse();
+
+        assertThat(guard.allows(ABSTAINS_THROUGH)).isFalse();
+        assertThat(guard.allows(ABSTAINS_THROUGH + 1)).isTrue();
+
+        assertThat(guard.needsQuorum()).isFalse();
+        assertThat(guard.abstainsThrough()).hasValue(ABSTAINS_THROUGH);
+        assertThat(guard.allowsApprovals(APPROVES_ABOVE)).isFalse();
+        assertThat(guard.allowsApprovals(APPROVES_ABOVE + 1)).isTrue();
+        assertThat(step.end()).containsExactly(new Write.Abstain(APPROVES_ABOVE));
+    }
+
+    @Test
+    void aVoterThatIsInNoRecentCertificateSignsOnceAQuorumHasAnswered() {
+        DoubleSignProtection guard = start(voter, other, Optional.empty());
+        assertThat(guard.allowsApprovals(HEAD)).isFalse();
+
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+
+        assertThat(guard.allowsApprovals(0)).isTrue();
+        assertThat(guard.abstainsThrough()).isEmpty();
+        assertThat(step.end()).isEmpty();
+    }
+
+    @Test
+    void aFormerVoterWithoutARecordReportsItsLocksOnlyIfItSignedNothingRecently() {
+        PublicKey former = TestKeys.signer("former").publicKey();
+
+        assertThat(start(former, other, Optional.empty()).needsQuorum()).isFalse();
+        assertThat(start(former, other, Optional.empty()).allowsApprovals(HEAD)).isTrue();
+        assertThat(start(former, former, Optional.empty()).allowsApprovals(HEAD)).isFalse();
+    }
+
+    @Test
+    void aRestartDoesNotEndTheAbstentionFromApprovals() {
+        disk.abstain(APPROVES_ABOVE);
+
+        assertThat(start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD))).isIntact())
+                .isFalse();
+    }
+
+    @Test
+    void aKeyDoesNotSignBelowTheHeightOfItsRecord() {
+        DoubleSignProtection guard =
+                start(voter, voter, Optional.of(locked(HEAD + 2, Optional.empty())));
+
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+        assertThat(guard.isIntact()).isFalse();
+        assertThat(guard.abstainsThrough()).hasValue(HEAD + 1);
+        assertThat(guard.record()).isEmpty();
+    }
+
+    @Test
+    void aRecordThatLacksAPrecommitOfACertificateIsStale() {
+        List<ConsensusRecord> stale =
+                List.of(
+                        ConsensusRecord.committed(HEAD - 1),
+                        locked(HEAD, Optional.empty()),
+                        locked(HEAD, Optional.of(new ConsensusRecord.Lock(ROUND - 1, BLOCK))),
+                        locked(HEAD, Optional.of(new ConsensusRecord.Lock(ROUND, Hash.ZERO))));
+
+        assertThat(stale)
+                .noneMatch(record -> start(voter, voter, Optional.of(record)).allows(HEAD + 1));
+        assertThat(stale)
+                .as("unless only others signed")
+                .allMatch(record -> start(voter, other, Optional.of(record)).isIntact());
+    }
+
+    @Test
+    void aRecordWithTheLockOfTheCertificateOrALaterOneIsCurrent() {
+        List<ConsensusRecord> current =
+                List.of(
+                        ConsensusRecord.committed(HEAD),
+                        locked(HEAD, Optional.of(new ConsensusRecord.Lock(ROUND, BLOCK))),
+                        locked(HEAD, Optional.of(new ConsensusRecord.Lock(ROUND + 1, Hash.ZERO))));
+
+        assertThat(current).allMatch(record -> start(voter, voter, Optional.of(record)).isIntact());
+    }
+
+    @Test
+    void theSignatureOfARecoveryIsInNoRecord() {
+        DoubleSignProtection guard =
+                start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+
+        guard.checkRecordAgainst(certificate(HEAD + 1, RecoveryId.ROUND, voter));
+
+        assertThat(guard.isIntact()).isTrue();
+    }
+
+    @Test
+    void aRecoveryEndsTheAbstentionAlsoOnDisk() {
+        DoubleSignProtection guard = start(voter, voter, Optional.empty());
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+
+        guard.recovered();
+
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+        assertThat(guard.isIntact()).isTrue();
+        assertThat(step.end())
+                .endsWith(
+                        new Write.Abstain(0),
+                        new Write.SaveRecord(ConsensusRecord.committed(HEAD).toBytes()));
+    }
+
+    /** @param signedHead the only key in the certificate of the head, which is the only stored block */
+    private DoubleSignProtection start(
+            PublicKey key, PublicKey signedHead, Optional<ConsensusRecord> record) {
+        CertifiedBlock head =
+                new CertifiedBlock(
+                        new Block(
+                                new BlockHeader(1, HEAD, Hash.ZERO, Hash.ZERO, 0, 0),
+                                List.of(),
+                                List.of()),
+                        certificate(HEAD, ROUND, signedHead));
+        StoredChain found =
+                new StoredChain(
+                        new ChainState(HEAD, BLOCK, 0, UtxoAccumulator.EMPTY),
+                        Membership.genesis(genesis.memberSet()),
+                        record,
+                        1,
+                        0,
+                        0,
+                        Map.of(),
+                        height -> Optional.of(head).filter(_ -> height == HEAD),
+                        _ -> Optional.empty(),
+                        disk,
+                        RecoveryState.NONE);
+        StubSignatures keys = new StubSignatures();
+        NodeSettings settings = UnconnectedNode.settings(genesis, keys.signer("node"));
+        return new DoubleSignProtection(
+                new LocalChain(settings, keys, found, step), key, found, step);
+    }
+
+    private static CommitCertificate certificate(long height, int round, PublicKey signer) {
+        Signature unchecked = new Signature(Bytes.of(new byte[Signature.LENGTH]));
+        return new CommitCertificate(
+                height, round, BLOCK, Hash.ZERO, List.of(new CommitSignature(signer, unchecked)));
+    }
+
+    private static ConsensusRecord locked(long height, Optional<ConsensusRecord.Lock> lock) {
+        return new ConsensusRecord(
+                height,
+                ROUND + 1,
+                ConsensusStep.PREVOTE,
+                lock,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+}

@@ -1,0 +1,173 @@
+package io.timecoin.node.core.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.finality.Approval;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.UnconnectedNode;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Approvals, certificates and lock reports reach finality only with the signatures of their own voter set. */
+class FinalityDriverTest {
+    private final UnconnectedNode node = new UnconnectedNode();
+    private final Finality finality = node.finality.state();
+    private final Transaction payment = node.payment(0);
+
+    @Test
+    void onlyApprovalsOfTheCurrentSetByItsVotersCount() {
+        node.approve(payment, 4, 5);
+
+        node.approve(payment, 0);
+        node.receive(FinalityWire.toWire(node.approval(payment, 0, 3)));
+        node.receive(
+                new TransactionApprovals(
+                        1,
+                        List.of(payment.txid()),
+                        node.key(6).publicKey(),
+                        node.approval(payment, 1, 5).signature()));
+        node.receive(
+                new TransactionApprovals(
+                        1,
+                        List.of(),
+                        node.key(6).publicKey(),
+                        node.approval(payment, 1, 6).signature()));
+        assertThat(finality.isCertified(payment.txid())).isFalse();
+        assertThat(refusals()).isEqualTo(2);
+
+        node.approve(payment, 6);
+        assertThat(finality.isCertified(payment.txid())).isTrue();
+    }
+
+    @Test
+    void aCertificateWithoutAQuorumOfItsSetIsRefusedWithItsPayment() {
+        show(1, 4, 5);
+        show(1, 0, 1, 2);
+        show(0, 4, 5, 6);
+        assertThat(refusals()).isEqualTo(3);
+        assertThat(finality.size().transactions()).isZero();
+
+        show(1, 4, 5, 6);
+        assertThat(finality.isCertified(payment.txid())).isTrue();
+    }
+
+    @Test
+    void aCertificateOfAnUnknownSetOnlyDeliversItsPayment() {
+        show(2, 4, 5, 6);
+
+        assertThat(finality.size().transactions()).isOne();
+        assertThat(finality.contents().certificate(payment.txid())).isEmpty();
+    }
+
+    @Test
+    void onlyLockReportsOfVotersOfTheEndedSetCount() {
+        LockReport valid = report(0, 2);
+        node.receive(FinalityWire.toWire(report(0, 0)));
+        node.receive(FinalityWire.toWire(report(0, 1)));
+
+        node.receive(FinalityWire.toWire(report(0, 4)));
+        node.receive(FinalityWire.toWire(report(2, 2)));
+        node.receive(
+                new LockReports(
+                        0,
+                        valid.whole(),
+                        0,
+                        1,
+                        List.of(),
+                        valid.voter(),
+                        report(0, 1).signature(),
+                        Optional.empty()));
+        assertThat(hasTakenOver()).isFalse();
+        assertThat(refusals()).isEqualTo(2);
+
+        node.receive(FinalityWire.toWire(valid));
+        assertThat(hasTakenOver()).isTrue();
+    }
+
+    @Test
+    void locksCertificatesAndTheTakeoverBecomeWrites() {
+        Transaction reported = node.payment(1);
+        LockReport listing =
+                LockReport.sign(
+                                node.chain.chainId(),
+                                0,
+                                List.of(reported.txid()),
+                                false,
+                                node.key(2))
+                        .getFirst();
+        List.of(report(0, 0), report(0, 1), listing)
+                .forEach(report -> node.receive(FinalityWire.toWire(report)));
+        node.receive(new FinalityProofs(List.of(FinalityWire.toWire(reported, Optional.empty()))));
+        assertThat(hasTakenOver()).isTrue();
+        show(1, 4, 5, 6);
+
+        assertThat(NodeEffect.writes(node.step.end()))
+                .hasExactlyElementsOfTypes(
+                        Write.SaveReported.class,
+                        Write.DeleteReported.class,
+                        Write.Lock.class,
+                        Write.Adopted.class,
+                        Write.Lock.class,
+                        Write.SaveCertificate.class);
+    }
+
+    @Test
+    void aContestedOutputBecomesAWrite() {
+        Transaction rival = node.rivalOf(payment);
+
+        node.finality.recovered(new FinalityEvent.Recovered(1, List.of(payment, rival), List.of()));
+
+        assertThat(node.step.end()).hasAtLeastOneElementOfType(Write.Contest.class);
+    }
+
+    @Test
+    void aNodeThatMayNotApproveLocksNothing() {
+        node.finality.recovered(new FinalityEvent.Recovered(1, List.of(), List.of()));
+        node.approve(payment);
+
+        node.finality.timedOut(FinalityTimer.APPROVE);
+
+        assertThat(node.step.end()).doesNotHaveAnyElementsOfTypes(Write.Lock.class);
+    }
+
+    private boolean hasTakenOver() {
+        node.finality.timedOut(FinalityTimer.TAKEOVER);
+        return finality.hasTakenOver();
+    }
+
+    private LockReport report(long set, int voter) {
+        return LockReport.sign(node.chain.chainId(), set, List.of(), false, node.key(voter))
+                .getFirst();
+    }
+
+    private void show(long set, int... voters) {
+        List<Approval> approvals =
+                IntStream.of(voters)
+                        .mapToObj(voter ->
+                                new ApprovalBatch.Entry(node.approval(payment, set, voter), 0)
+                                        .approval())
+                        .toList();
+        FinalityCertificate certificate = new FinalityCertificate(payment.txid(), set, approvals);
+        node.receive(
+                new FinalityProofs(
+                        List.of(FinalityWire.toWire(payment, Optional.of(certificate)))));
+    }
+
+    private long refusals() {
+        return node.step.end().stream().filter(NodeReport.MessageRefused.class::isInstance).count();
+    }
+}
