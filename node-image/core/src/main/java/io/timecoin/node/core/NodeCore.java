@@ -342,7 +342,7 @@ public final class NodeCore implements StateMachine {
     private void advance() {
         do {
             recheck();
-        } while (processCommitted());
+        } while (chain.hasUntakenBlocks());
     }
 
     /** Lets each component act on the new state, and starts the next height if possible. */
@@ -358,7 +358,7 @@ public final class NodeCore implements StateMachine {
         relay.recheck();
         sync.recheck();
         heartbeats.recheck(isSynced());
-        if (!sync.isIdle()) {
+        if (!sync.isIdle() || chain.hasUntakenBlocks()) {
             return;
         }
         peerHeights.recheck();
@@ -370,15 +370,12 @@ public final class NodeCore implements StateMachine {
         }
     }
 
-    /** Passes the newly committed blocks to the components, and returns whether there were any. */
-    private boolean processCommitted() {
-        List<Block> blocks = chain.takeCommitted();
-        for (Block block : blocks) {
+    private void processCommitted() {
+        for (Block block : chain.takeCommitted()) {
             finality.committed(block);
             rules.committed(block);
             heartbeats.membersChanged();
         }
-        return !blocks.isEmpty();
     }
 
     private boolean mayApprove() {

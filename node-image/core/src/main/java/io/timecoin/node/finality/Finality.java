@@ -315,7 +315,7 @@ public final class Finality {
         store.committed(block);
         List<Transaction> newParents = cleaner.committed(block);
         handover.committed(block);
-        rebroadcaster.committed();
+        rebroadcaster.committed(block);
         // Switch sets first: no approval from the previous set may count in the new one.
         if (chain.set() != set) {
             beginSet();

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality;
 
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
@@ -59,8 +60,11 @@ final class Rebroadcaster {
     /** On a healthy network, a final payment is in a block within this many (finality.md, Capacity and limits). */
     private static final int OVERDUE_AFTER_BLOCKS = 6;
 
-    /** When this node committed its latest blocks, oldest first. */
-    private final Deque<Instant> commits = new ArrayDeque<>();
+    /** Certificates of overdue payments that all voters together send per round, or one each in a larger set. */
+    private static final int MAX_OVERDUE_PER_ROUND = 64;
+
+    /** The slots of the latest blocks, oldest first. Those of a chain that catches up are in the past, and make nothing overdue. */
+    private final Deque<Instant> slots = new ArrayDeque<>();
 
     private final FinalityChain chain;
     private final Mempool pool;
@@ -118,11 +122,11 @@ final class Rebroadcaster {
         return approved;
     }
 
-    /** Notes that a block was committed. */
-    void committed() {
-        commits.add(step.now());
-        if (commits.size() > OVERDUE_AFTER_BLOCKS) {
-            commits.remove();
+    /** Notes the slot of a committed block. */
+    void committed(Block block) {
+        slots.add(Instant.ofEpochSecond(block.header().timestamp()));
+        if (slots.size() > OVERDUE_AFTER_BLOCKS) {
+            slots.remove();
         }
     }
 
@@ -135,7 +139,7 @@ final class Rebroadcaster {
                         Stream.concat(
                                         pool.uncertified().stream()
                                                 .filter(PendingTransaction::isFinal),
-                                        pool.certified().stream().takeWhile(this::isOverdue))
+                                        overdue())
                                 .filter(pending ->
                                         pending.isUnconfirmed()
                                                 && isDue(pending.certificateSentAt()))
@@ -145,12 +149,20 @@ final class Rebroadcaster {
                 .forEach(this::broadcastCertificate);
     }
 
+    /** Every node may hold the same ones, so each is sent once per block, and the voters share a limit. */
+    private Stream<PendingTransaction> overdue() {
+        return pool.certified().stream()
+                .takeWhile(this::isOverdue)
+                .filter(pending -> pending.certificateSentAt().isBefore(slots.getLast()))
+                .limit(Math.max(1, MAX_OVERDUE_PER_ROUND / chain.members().size()));
+    }
+
     private boolean isOverdue(PendingTransaction certified) {
-        return commits.size() == OVERDUE_AFTER_BLOCKS
+        return slots.size() == OVERDUE_AFTER_BLOCKS
                 && certified
                         .state()
                         .proof()
-                        .filter(proof -> proof.since().isBefore(commits.element()))
+                        .filter(proof -> proof.since().isBefore(slots.element()))
                         .isPresent();
     }
 

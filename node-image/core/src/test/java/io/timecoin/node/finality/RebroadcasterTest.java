@@ -48,11 +48,45 @@ class RebroadcasterTest {
 
         for (int blocks = 0; blocks < 6; blocks++) {
             assertThat(shownNext()).isEmpty();
-            step(new FinalityEvent.Committed(emptyBlock()));
+            step(world.commit(now));
         }
         certify(world.payments(1).getFirst());
 
         assertThat(shownNext()).containsExactly(world.payment());
+        assertThat(shownNext()).as("before the next block").isEmpty();
+    }
+
+    @Test
+    void theBlocksOfPastSlotsMakeNoPaymentOverdue() {
+        certify(world.payment());
+        Instant past = now.minusSeconds(1);
+        now = now.plusSeconds(1);
+
+        for (int blocks = 0; blocks < 7; blocks++) {
+            step(world.commit(past));
+        }
+
+        assertThat(shownNext()).isEmpty();
+    }
+
+    @Test
+    void theVotersShareTheLimitOfOverdueCertificates() {
+        world.beginSet(6);
+        world.disk.adopt(1);
+        Finality node = world.restarted();
+        for (Transaction payment : world.payments(PAYMENTS)) {
+            node.step(new FinalityEvent.Submitted(1, payment), now);
+            world.approvals(payment, 5)
+                    .forEach(batch -> node.step(new FinalityEvent.Approved(batch), now));
+        }
+        for (int blocks = 0; blocks < 6; blocks++) {
+            now = now.plusSeconds(2);
+            node.step(world.commit(now), now);
+        }
+
+        assertThat(node.step(new FinalityEvent.TimerFired(FinalityTimer.RESEND), now))
+                .filteredOn(FinalityEffect.Show.class::isInstance)
+                .hasSize(64 / 6);
     }
 
     @Test

@@ -171,6 +171,65 @@ class ReportedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
+    void ofTwoUncheckedRivalsNeitherIsApproved() {
+        leaveUnchecked(world.payment(), world.secondPayment());
+
+        take(new FinalityEvent.Started());
+
+        assertThat(approvedAfter()).isEmpty();
+    }
+
+    @Test
+    void ofTwoRivalsThatWaitForTheSameParentNeitherIsApproved() {
+        Transaction parent = world.payment();
+        Transaction child = world.paymentAfter(parent);
+        handOver(List.of(child, world.signed(child.spends(), 1, OneApprover.COIN / 2)));
+
+        take(world.commit(NOW, parent));
+
+        assertThat(approvedAfter()).isEmpty();
+    }
+
+    @Test
+    void aLockOfOneLateCheckIsNotReplacedByTheNext() {
+        Transaction parent = world.payments(1).getFirst();
+        Transaction approved = world.payment();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), approved);
+        leaveUnchecked(approved, reported);
+        take(new FinalityEvent.Started());
+        assertThat(approvedAfter()).containsExactly(approved.txid());
+
+        take(world.commit(NOW, parent));
+
+        assertThat(world.disk.lock(approved.spends().getFirst()).orElseThrow().txid())
+                .isEqualTo(approved.txid());
+    }
+
+    @Test
+    void aVoterCannotProlongTheCheckAtTheStartWithFurtherPayments() {
+        Transaction junk = invented(0, 1);
+        leaveUnchecked(world.payment());
+        LockReport report =
+                LockReport.sign(
+                                FinalityWorld.CHAIN,
+                                1,
+                                List.of(junk.txid()),
+                                false,
+                                new StubSignatures().signer("approver 3"))
+                        .getFirst();
+
+        world.tick(
+                node,
+                List.of(
+                        new FinalityEvent.Started(),
+                        new FinalityEvent.Reported(report),
+                        new FinalityEvent.Gossiped(junk, false)),
+                NOW);
+
+        assertThat(world.disk.reportedPayment(junk.txid())).isEmpty();
+    }
+
+    @Test
     void aChainIsLockedWholeAlthoughTheMempoolRefusesIt() {
         List<Transaction> chain =
                 Stream.iterate(world.payment(), world::paymentAfter).limit(300).toList();
@@ -316,12 +375,15 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(holderOfInput(world.payment())).contains(world.payment().txid());
     }
 
-    /** Prepares a process whose store has completed the handover without checking the payment, as 1.2.0 could. */
-    private void leaveUnchecked(Transaction payment) {
+    /** Prepares a process whose store has completed the handover without checking the payments, as 1.2.0 could. */
+    private void leaveUnchecked(Transaction... payments) {
         PublicKey reporter = new StubSignatures().signer("reporter").publicKey();
         world.beginSet(5);
         world.disk.adopt(1);
-        world.disk.saveReported(new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED));
+        for (Transaction payment : payments) {
+            world.disk.saveReported(
+                    new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED));
+        }
         node = world.restarted();
     }
 }

@@ -292,6 +292,11 @@ public final class LocalChain implements BlockSource, RecoveryChain {
         return trusted.filter(known -> !known.admits(block.height(), block.hash())).isEmpty();
     }
 
+    /** Whether {@link #takeCommitted} would return a block. */
+    public boolean hasUntakenBlocks() {
+        return !committed.isEmpty();
+    }
+
     /** Returns the blocks committed since the last call, lowest first. */
     public List<Block> takeCommitted() {
         List<Block> taken = List.copyOf(committed);

@@ -90,7 +90,7 @@ public final class Approvals {
     public void certified(PendingTransaction pending) {
         dequeue(pending.txid());
         handover.certified(pending.txid());
-        if (mayLock(pending)) {
+        if (pending.isApproved() || mayLock(pending)) {
             lock(pending);
         }
     }

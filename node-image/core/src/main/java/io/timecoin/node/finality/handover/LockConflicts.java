@@ -30,6 +30,9 @@ final class LockConflicts {
     /** The transactions that spend a contested output. */
     private final Set<Hash> undecided = new LinkedHashSet<>();
 
+    /** Locked since approvals were last allowed, so this node has approved none of them. */
+    private final Set<Hash> unapproved = new LinkedHashSet<>();
+
     LockConflicts(
             LockedTransactions locked,
             BufferedStore store,
@@ -51,8 +54,8 @@ final class LockConflicts {
     /**
      * Takes over the locks of one payment.
      *
-     * @param isApproving whether this node may have approved in the current set. If so, no lock is replaced, because
-     *     the node could then approve two spends of one output
+     * @param isApproving whether this node may have approved in the current set. If so, no lock that it held then is
+     *     replaced, because the node could then approve two spends of one output
      * @return whether the payment is now locked
      */
     boolean take(Transaction transaction, boolean isApproving) {
@@ -70,7 +73,7 @@ final class LockConflicts {
                         || locked.hasFinalConflict(transaction))) {
             return false;
         }
-        if (isApproving && !isFree(transaction)) {
+        if (isApproving && !unapproved.containsAll(otherHolders(transaction))) {
             transaction.spends().stream()
                     .filter(spend -> store.lock(spend).isEmpty())
                     .forEach(store::contest);
@@ -83,6 +86,9 @@ final class LockConflicts {
                                         && (isContested(spend)
                                                 || conflictingTxid(spend, txid).isPresent()))
                         .toList();
+        if (isApproving && locked.find(txid).isEmpty()) {
+            unapproved.add(txid);
+        }
         lock(transaction);
         disputed.forEach(store::contest);
         if (disputed.isEmpty()) {
@@ -94,9 +100,14 @@ final class LockConflicts {
         return true;
     }
 
+    /** Called when no check is left, so that approvals may resume. */
+    void onIdle() {
+        unapproved.clear();
+    }
+
     /** Handles a certificate for the transaction, which wins the contested outputs. */
     void onCertificate(Transaction transaction) {
-        if (isContested(transaction) && isFree(transaction)) {
+        if (isContested(transaction) && otherHolders(transaction).isEmpty()) {
             lock(transaction);
             readmit.accept(transaction);
         }
@@ -122,9 +133,7 @@ final class LockConflicts {
 
     /** This node may have approved the rival in the current set, although an earlier set may have made the payment final. */
     private void reportConflicts(Transaction reported) {
-        reported.spends().stream()
-                .flatMap(spend -> otherHolder(spend, reported.txid()).stream())
-                .distinct()
+        otherHolders(reported)
                 .forEach(
                         rival -> step.add(new FinalityEffect.LateConflict(reported.txid(), rival)));
     }
@@ -133,10 +142,12 @@ final class LockConflicts {
         return store.lock(spend).filter(lock -> lock.isContested(spend)).isPresent();
     }
 
-    /** Whether none of its inputs is locked for another transaction. */
-    private boolean isFree(Transaction transaction) {
+    /** Returns the other transactions for which its inputs are locked. */
+    private List<Hash> otherHolders(Transaction transaction) {
         return transaction.spends().stream()
-                .allMatch(spend -> otherHolder(spend, transaction.txid()).isEmpty());
+                .flatMap(spend -> otherHolder(spend, transaction.txid()).stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the other transaction that holds the lock, unless a block has decided it. */

@@ -327,9 +327,9 @@ public final class LockHandover {
                 || reported.find(txid).isPresent();
     }
 
-    /** Stores a reported payment, except during a takeover, which a faulty voter could otherwise prolong forever. */
+    /** Stores a reported payment, except while others are checked, which a faulty voter could otherwise prolong forever. */
     private boolean offer(Transaction transaction, PublicKey reporter) {
-        return takingOver.isEmpty() && reported.offer(transaction, reporter);
+        return takingOver.isEmpty() && takeover.isIdle() && reported.offer(transaction, reporter);
     }
 
     private boolean isAuthentic(Transaction transaction) {

@@ -98,6 +98,9 @@ final class Takeover {
                     ownLocks.isEmpty() ? checkNext(isApproving) : takeOwn(isApproving);
             left -= Math.max(STEP_BYTES, done.map(Bincode::size).orElse(0L));
         }
+        if (isIdle()) {
+            conflicts.onIdle();
+        }
     }
 
     private Optional<Transaction> takeOwn(boolean isApproving) {
