@@ -2,16 +2,21 @@ package io.timecoin.simulator.check;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.finality.approval.ApprovalProbe;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.Violation;
@@ -47,6 +52,9 @@ final class PaymentChecker implements NetworkObserver {
     /** The final payments that are in no block yet, each with the first voter set that certified it. */
     private final Map<Hash, Long> outsideBlocks = new TreeMap<>();
 
+    /** The proposed blocks that spend an output twice. */
+    private final Set<Hash> doubleSpending = new HashSet<>();
+
     /** A recovery goes beyond the fault tolerance, and gives up what only the lost voters knew. */
     private boolean hasRecovered;
 
@@ -54,6 +62,14 @@ final class PaymentChecker implements NetworkObserver {
     public void started(VirtualNode node) {
         historyOf(node).confirmed.clear();
         node.disk().load().finality().pending().forEach(payment -> locked(node, payment));
+    }
+
+    @Override
+    public void beforeEvent(VirtualNode node, NodeEvent event) {
+        if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, BlockProposal proposal))
+                && spendsTwice(proposal.block())) {
+            doubleSpending.add(proposal.block().hash());
+        }
     }
 
     @Override
@@ -70,6 +86,12 @@ final class PaymentChecker implements NetworkObserver {
                     approvals.txids().stream()
                             .filter(txid -> !txid.equals(ApprovalProbe.TXID))
                             .forEach(txid -> checkApproval(node, approvals.set(), txid));
+            case NodeAction.Send(_, BlockVote vote)
+                    when doubleSpending.contains(vote.blockHash())
+                            && vote.voter().equals(node.signer().publicKey().toHex()) ->
+                    throw new Violation(
+                            "%s votes for a block at height %d that spends an output twice"
+                                    .formatted(node, vote.height()));
             case NodeAction.Notify(FinalityNotice notice) -> announced(node, notice);
             case Write _,
                     NodeAction _,
@@ -121,14 +143,12 @@ final class PaymentChecker implements NetworkObserver {
             hasRecovered = true;
             return;
         }
-        Set<OutPoint> spent = new HashSet<>();
+        if (spendsTwice(block.block())) {
+            throw new Violation("block %d spends an output twice".formatted(block.height()));
+        }
         List<Transaction> transactions = block.block().transactions();
         for (Transaction payment : transactions.subList(1, transactions.size())) {
             Hash txid = payment.txid();
-            if (!payment.spends().stream().allMatch(spent::add)) {
-                throw new Violation(
-                        "block %d spends an input of %s twice".formatted(block.height(), txid));
-            }
             if (inBlocks.add(txid) && outsideBlocks.remove(txid) == null) {
                 throw new Violation(
                         "block %d holds %s, which is not final".formatted(block.height(), txid));
@@ -138,6 +158,14 @@ final class PaymentChecker implements NetworkObserver {
                         "%s lists %s of block %d as pending".formatted(node, txid, block.height()));
             }
         }
+    }
+
+    private static boolean spendsTwice(Block block) {
+        List<OutPoint> spent =
+                block.transactions().stream()
+                        .flatMap(payment -> payment.spends().stream())
+                        .toList();
+        return Set.copyOf(spent).size() < spent.size();
     }
 
     private void announced(VirtualNode node, FinalityNotice notice) {

@@ -22,7 +22,6 @@ import java.util.Random;
  */
 public final class ByzantineLeader {
     private enum Forgery {
-        NONE,
         REPEATED_PAYMENT,
         CHILDREN_FIRST,
         UNCERTIFIED_PAYMENTS
@@ -54,11 +53,10 @@ public final class ByzantineLeader {
         MempoolView mempool = node.core().finality().contents();
         List<PendingView> payments = new ArrayList<>();
         honest.txids().forEach(txid -> mempool.pending(txid).ifPresent(payments::add));
-        Forgery forgery = Forgery.values()[random.nextInt(Forgery.values().length)];
-        switch (payments.isEmpty() ? Forgery.NONE : forgery) {
-            case NONE -> {
-                return honest;
-            }
+        if (payments.isEmpty()) {
+            return honest;
+        }
+        switch (Forgery.values()[random.nextInt(Forgery.values().length)]) {
             case REPEATED_PAYMENT -> payments.add(payments.get(random.nextInt(payments.size())));
             case CHILDREN_FIRST -> Collections.reverse(payments);
             case UNCERTIFIED_PAYMENTS ->
