@@ -18,12 +18,15 @@ class ScenarioDefectsTest {
     static final List<Defect> ALL =
             Stream.concat(SeatDefects.ALL.stream(), RecoveryDefects.ALL.stream()).toList();
 
+    /** Seeds within which a scenario must find its defect. */
+    private static final int SEEDS = 10;
+
     private static final DefectiveBuild BUILD = new DefectiveBuild(ALL);
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("ALL")
     void isFound(Defect defect) throws ReflectiveOperationException {
-        assertThat(BUILD.firstViolation(defect))
+        assertThat(BUILD.firstViolation(defect, SEEDS))
                 .hasValueSatisfying(printed -> assertThat(printed).contains(defect.violation()));
     }
 }

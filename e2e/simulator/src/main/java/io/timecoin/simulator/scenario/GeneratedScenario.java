@@ -1,15 +1,12 @@
 package io.timecoin.simulator.scenario;
 
-import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeTimer;
-import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.sync.SyncTimer;
-import io.timecoin.node.wire.Message;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.HonestOwner;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
@@ -269,19 +266,12 @@ final class GeneratedScenario {
     /** Splits the nodes between two spends of a coin. The liar approves both, but only to some nodes. */
     private void doubleSpend() {
         List<Hash> rivals = spender.split(RandomFaultScenarios.randomPartition(random, network));
-        VirtualNode liar = network.node(LIAR);
-        if (!has(Feature.LIAR) || rivals.isEmpty()) {
-            return;
-        }
-        long set = liar.disk().membership().number();
-        Message approval =
-                FinalityWire.toWire(
-                        ApprovalBatch.sign(network.genesis().hash(), set, rivals, liar.signer()));
-        for (VirtualNode node : network.nodes()) {
-            network.links()
-                    .connection(liar, node)
+        if (has(Feature.LIAR) && !rivals.isEmpty()) {
+            network.nodes().stream()
                     .filter(_ -> random.nextBoolean())
-                    .ifPresent(connection -> network.links().send(liar, connection, approval));
+                    .forEach(node ->
+                            PaymentScenarios.approveUnchecked(
+                                    network, network.node(LIAR), node, rivals));
         }
     }
 

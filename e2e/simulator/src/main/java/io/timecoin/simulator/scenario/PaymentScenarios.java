@@ -1,14 +1,21 @@
 package io.timecoin.simulator.scenario;
 
+import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.wire.Message;
+import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.InclusionChecker;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,6 +60,55 @@ final class PaymentScenarios {
         RandomFaultScenarios.run(simulation, network);
         spender.stop();
         settle(simulation, network, spender);
+    }
+
+    /** Two of six voters miss the payments before a change of the set, and lock their rivals. The new set needs one of the two. */
+    static void rivalsLockedBeforeHandover(Simulation simulation) {
+        VirtualNetwork network =
+                simulation.network(6, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+        Spender spender = new Spender(network, simulation.random(), false);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        Set<VirtualNode> misled = Set.of(network.node(0), network.node(1));
+        network.conditions().drop((from, to, _) -> misled.contains(from) != misled.contains(to));
+        new SimulatedRegistrar(network, simulation.random(), spender).leave(network.node(5));
+        Instant deadline = network.now().plus(SETTLE_TIMEOUT);
+        while (network.members().size() == 6) {
+            simulation.require(network.now().isBefore(deadline), "the voter does not leave");
+            spender.split(misled);
+            network.run(Duration.ofMillis(500));
+        }
+        network.conditions().stopDropping();
+        settle(simulation, network, spender);
+    }
+
+    /** A voter that has approved one spend completes the quorum of its rival for a shop's full node, and for nobody else. */
+    static void finalAtOneNode(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, Spender.allocations());
+        VirtualNode shop = network.add(network.keys().signer("shop"));
+        VirtualNode liar = network.node(3);
+        Spender spender = new Spender(network, simulation.random(), false);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        Hash paid = spender.split(Set.of(network.node(2), liar)).getFirst();
+        approveUnchecked(network, liar, shop, List.of(paid));
+        network.await(
+                SETTLE_TIMEOUT,
+                () -> shop.disk().certified().contains(paid),
+                "the payment is final at the shop");
+        settle(simulation, network, spender);
+    }
+
+    /** Has a voter send one connected node its approval of these payments, whatever it has locked. */
+    static void approveUnchecked(
+            VirtualNetwork network, VirtualNode liar, VirtualNode to, List<Hash> txids) {
+        long set = liar.disk().membership().number();
+        Message approval =
+                FinalityWire.toWire(
+                        ApprovalBatch.sign(network.genesis().hash(), set, txids, liar.signer()));
+        network.links()
+                .connection(liar, to)
+                .ifPresent(connection -> network.links().send(liar, connection, approval));
     }
 
     /** Requires that no final payment is lost and no coin is certified twice. */

@@ -43,6 +43,8 @@ public enum Scenario {
     RANDOM_FAULTS_AND_LIES(RandomFaultScenarios::withByzantineNodes),
     EVERY_PAYMENT(PaymentScenarios::everyPayment),
     DOUBLE_SPENDS(PaymentScenarios::doubleSpends),
+    RIVALS_LOCKED_BEFORE_HANDOVER(PaymentScenarios::rivalsLockedBeforeHandover),
+    FINAL_AT_ONE_NODE(PaymentScenarios::finalAtOneNode),
     PAYMENTS_OF_ALL_SIZES(CapacityScenarios::allSizes),
     FULL_BLOCK(simulation -> CapacityScenarios.fullBlock(simulation, 1)),
     BLOCK_ON_SLOW_LINKS(simulation -> CapacityScenarios.fullBlock(simulation, 10)),

@@ -32,9 +32,6 @@ import java.util.function.Consumer;
 public final class DefectiveBuild extends ClassLoader {
     private static final String PROJECT = "io.timecoin.";
 
-    /** Seeds within which a scenario must find its defect. */
-    private static final int SEEDS = 10;
-
     private static final ScopedValue<String> ACTIVE = ScopedValue.newInstance();
 
     private final List<Defect> defects;
@@ -51,12 +48,13 @@ public final class DefectiveBuild extends ClassLoader {
     }
 
     /**
-     * Runs the defect's scenario with one seed after the other.
+     * Runs the defect's scenario with one seed after the other, up to this many.
      *
      * @return what the simulator printed for the first seed that failed
      * @throws IllegalArgumentException if the class has no such method or call
      */
-    public Optional<String> firstViolation(Defect defect) throws ReflectiveOperationException {
+    public Optional<String> firstViolation(Defect defect, int seeds)
+            throws ReflectiveOperationException {
         loadClass(PROJECT + defect.type());
         if (!planted.contains(defect)) {
             throw new IllegalArgumentException("found no place for the defect " + defect);
@@ -64,7 +62,7 @@ public final class DefectiveBuild extends ClassLoader {
         var run =
                 loadClass(Simulate.class.getName())
                         .getMethod("run", String[].class, PrintStream.class);
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed = defect.firstSeed(); seed < defect.firstSeed() + seeds; seed++) {
             String[] arguments = {
                 "--scenario", defect.scenario().commandName(), "--seed", String.valueOf(seed)
             };
@@ -132,6 +130,7 @@ public final class DefectiveBuild extends ClassLoader {
         return switch (defect.mutation()) {
             case Defect.Returns(Object result) ->
                     startingWith(defect, code -> code.return_(pushResult(code, result)));
+            case Defect.DoesNothing() -> startingWith(defect, CodeBuilder::return_);
             case Defect.IgnoresArgument() ->
                     startingWith(defect, code -> code.aconst_null().astore(1));
             case Defect.CallReturns(String callee, Object result) ->

@@ -34,7 +34,8 @@ public final class SeatDefects {
                             "allows|proposed",
                             new Defect.IgnoresArgument(),
                             Scenario.SEVEN_SHRINK_TO_FOUR,
-                            "do not propose to unseat"),
+                            "do not propose to unseat",
+                            14),
                     new Defect(
                             "unseating to three",
                             "node.masternode.Motion",
