@@ -373,6 +373,18 @@ class HeightConsensusTest extends OneHeight {
         assertThat(node.block(other.hash())).isEmpty();
     }
 
+    @Test
+    void votesOfItsOwnRoundDoNotMakeARestartedNodeBeginItAgain() {
+        HeightConsensus before = opened(fourth);
+        nextRoundOnNil(before, 0);
+        HeightConsensus after = restarted(fourth, persisted(timeout(before, 1, Kind.PROPOSE)));
+        open(after);
+
+        prevote(after, 1, Optional.empty(), leader);
+
+        assertThat(after.currentStep()).isEqualTo(ConsensusStep.PREVOTE);
+    }
+
     private HeightConsensus restarted(Signer signer, ConsensusRecord record) {
         return new HeightConsensus(
                 context, Optional.of(signer), Timeouts.DEFAULT, Optional.of(record));

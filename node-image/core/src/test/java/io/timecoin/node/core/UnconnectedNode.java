@@ -78,6 +78,12 @@ public final class UnconnectedNode {
     public final ConsensusRouter router;
 
     public UnconnectedNode() {
+        this(true);
+    }
+
+    /** @param knowsEndedSet whether the chain still retains the voters of set 0 */
+    public UnconnectedNode(boolean knowsEndedSet) {
+        List<MemberSet> earlier = knowsEndedSet ? List.of(voters(0)) : List.of();
         Genesis genesis =
                 new Genesis(
                         "test",
@@ -88,8 +94,7 @@ public final class UnconnectedNode {
                         voters(0).members(),
                         List.of());
         NodeSettings settings = settings(genesis, key(3));
-        Membership membership =
-                new Membership(1, voters(3), List.of(voters(0)), List.of(), new TreeMap<>());
+        Membership membership = new Membership(1, voters(3), earlier, List.of(), new TreeMap<>());
         StoredChain found =
                 new StoredChain(
                         ChainState.genesis(genesis),

@@ -375,6 +375,52 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(holderOfInput(world.payment())).contains(world.payment().txid());
     }
 
+    @Test
+    void aPaymentKeepsWaitingForItsParentThroughARestart() {
+        Transaction parent = world.payment();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), world.payments(1).getFirst());
+        handOver(List.of(reported));
+
+        restart();
+        take(world.commit(NOW, parent));
+
+        assertThat(node.lockedTransactions()).containsExactly(reported);
+    }
+
+    @Test
+    void aLockOfOneLateCheckHoldsAgainstTheNextOnceItsPaymentIsApproved() {
+        List<Transaction> parents = world.payments(2);
+        List<Transaction> rivals =
+                parents.stream()
+                        .map(parent ->
+                                world.signed(
+                                        List.of(
+                                                world.payment().spends().getFirst(),
+                                                new OutPoint(parent.txid(), 0)),
+                                        1,
+                                        OneApprover.COIN))
+                        .toList();
+        handOver(rivals);
+        take(world.commit(NOW, parents.getFirst()));
+        assertThat(approvedAfter()).containsExactly(rivals.getFirst().txid());
+
+        take(world.commit(NOW, parents.getLast()));
+
+        assertThat(holderOfInput(world.payment())).contains(rivals.getFirst().txid());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anUncheckedPaymentThatWasLockedSinceKeepsItsLockWhicheverIsCheckedFirst(int index) {
+        Transaction[] rivals = {world.payment(), world.secondPayment()};
+        world.disk.saveLocks(rivals[index], 1);
+        leaveUnchecked(rivals);
+
+        take(new FinalityEvent.Started());
+
+        assertThat(holderOfInput(rivals[index])).contains(rivals[index].txid());
+    }
+
     /** Prepares a process whose store has completed the handover without checking the payments, as 1.2.0 could. */
     private void leaveUnchecked(Transaction... payments) {
         PublicKey reporter = new StubSignatures().signer("reporter").publicKey();

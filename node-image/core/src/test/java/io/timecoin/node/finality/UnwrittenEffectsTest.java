@@ -193,6 +193,22 @@ class UnwrittenEffectsTest {
         assertThat(node.contents().known(loser.txid())).isEmpty();
     }
 
+    @Test
+    void aPaymentKeepsWaitingForItsParentThroughTwoTakeoversInOneTick() {
+        Transaction child = world.paymentAfter(world.payment());
+        world.beginSet(5);
+        world.beginSet(4);
+
+        tick(
+                world.commit(NOW),
+                new FinalityEvent.Recovered(1, List.of(child), List.of()),
+                new FinalityEvent.Recovered(2, List.of(), List.of()));
+
+        assertThat(world.disk.reportedPayments())
+                .extracting(ReportedPayment::transaction)
+                .containsExactly(child);
+    }
+
     private static ReportedPayment unchecked(Transaction payment) {
         PublicKey reporter = new StubSignatures().signer("reporter").publicKey();
         return new ReportedPayment(payment, reporter, ReportedPayment.UNCHECKED);

@@ -422,4 +422,30 @@ class EventLoopTest {
 
         assertThat(done).startsWith("written", quick, List.of(persist("payment")), "written");
     }
+
+    @Test
+    void aBlockThatAnEventCommitsIsStoredBeforeTheNextEventOfItsTick() {
+        Block block =
+                new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Write commit =
+                new Write.Commit(
+                        new CertifiedBlock(
+                                block,
+                                new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
+                        new ChainState(1, block.hash(), 0, UtxoAccumulator.EMPTY),
+                        List.of(),
+                        Optional.empty());
+        machine =
+                event -> {
+                    done.add(event);
+                    return event.equals(closed(1)) ? List.of(commit, DIAL) : List.of();
+                };
+        inbox.add(closed(1));
+        inbox.add(closed(2));
+
+        loop.tick();
+
+        assertThat(done).containsExactly(closed(1), List.of(commit), DIAL, closed(2));
+        owner.start();
+    }
 }

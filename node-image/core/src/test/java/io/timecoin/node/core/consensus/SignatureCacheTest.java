@@ -3,6 +3,8 @@ package io.timecoin.node.core.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.simulated.StubSignatures;
@@ -50,5 +52,18 @@ class SignatureCacheTest {
 
         assertThat(cache.verify(voter.publicKey(), VOTE, signature)).isTrue();
         assertThat(checks).isOne();
+    }
+
+    @Test
+    void aRefusedSignatureOrKeyStaysRefused() {
+        StubSignatures strict = new StubSignatures();
+        PublicKey known = strict.signer("known").publicKey();
+        Signature forged = new Signature(Bytes.of(new byte[Signature.LENGTH]));
+        SignatureCache refusing = new SignatureCache(strict);
+
+        assertThat(refusing.verify(known, Bytes.EMPTY, forged)).isFalse();
+        assertThat(refusing.verify(known, Bytes.EMPTY, forged)).isFalse();
+        assertThat(refusing.isTrustworthy(known)).isTrue();
+        assertThat(refusing.isTrustworthy(new PublicKey(Hash.ZERO.bytes()))).isFalse();
     }
 }

@@ -6,11 +6,15 @@ import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.UnconnectedNode;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
+import io.timecoin.node.finality.BlockContent;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
@@ -142,6 +146,50 @@ class FinalityDriverTest {
         node.finality.timedOut(FinalityTimer.APPROVE);
 
         assertThat(node.step.end()).doesNotHaveAnyElementsOfTypes(Write.Lock.class);
+    }
+
+    @Test
+    void aLockReportOfASetWhoseVotersAreUnknownStoresNothing() {
+        UnconnectedNode forgetful = new UnconnectedNode(false);
+        LockReport report =
+                LockReport.sign(
+                                node.chain.chainId(),
+                                0,
+                                List.of(payment.txid()),
+                                false,
+                                node.key(9))
+                        .getFirst();
+
+        forgetful.receive(FinalityWire.toWire(report));
+        forgetful.receive(
+                new FinalityProofs(List.of(FinalityWire.toWire(payment, Optional.empty()))));
+
+        assertThat(NodeEffect.writes(forgetful.step.end())).isEmpty();
+    }
+
+    @Test
+    void theStartAndEachBlockReachFinality() {
+        node.finality.start();
+        assertThat(node.step.end()).hasAtLeastOneElementOfType(NodeEffect.Arm.class);
+        node.approve(payment);
+
+        node.finality.committed(
+                node.chain.buildNext(
+                        new BlockTerms(RuleSet.FIRST),
+                        new BlockContent(List.of(payment), Fees.MINIMUM)));
+
+        assertThat(finality.size().transactions()).isZero();
+    }
+
+    @Test
+    void evidenceOfADoubleApprovalBecomesAWrite() {
+        Transaction rival = node.rivalOf(payment);
+        node.approve(payment, 4);
+        node.receive(FinalityWire.toWire(node.approval(rival, 1, 4)));
+
+        node.approve(rival);
+
+        assertThat(node.step.end()).hasAtLeastOneElementOfType(Write.SaveEvidence.class);
     }
 
     private boolean hasTakenOver() {

@@ -2,19 +2,32 @@ package io.timecoin.node.certificate.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TestGenesis;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.crypto.TestKeys;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.MembershipRecord;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A light client of four voters. Signatures are not checked here, only who signed. */
@@ -77,6 +90,42 @@ class MembershipProofTest {
         assertThat(accepting.take(certified(FIRST, RecoveryId.ROUND, 1))).isEmpty();
     }
 
+    @Test
+    void eachSkippedBlockAppliesOneQueuedRegistration() {
+        Genesis open =
+                new Genesis(
+                        "open",
+                        GENESIS.type(),
+                        2,
+                        GENESIS.genesisTime(),
+                        AdmissionRule.FREE,
+                        GENESIS.members(),
+                        List.of());
+        List<Transaction> joins =
+                IntStream.range(0, 4).mapToObj(MembershipProofTest::join).toList();
+        MembershipProof skipping = new MembershipProof(open, ANY);
+        ChainState head = ChainState.genesis(open);
+        Membership members = Membership.genesis(VOTERS);
+
+        for (int height = 1; height <= 3; height++) {
+            Block block =
+                    BlockBuilder.next(
+                            open,
+                            head,
+                            members,
+                            new BlockTerms(RuleSet.FIRST),
+                            height == 1 ? joins : List.of(),
+                            0);
+            if (height != 2) {
+                assertThat(skipping.take(certified(block, 0, VOTERS.size()))).isEmpty();
+            }
+            head = head.after(block, List.of());
+            members = members.after(block, open.type(), open.admission());
+        }
+
+        assertThat(skipping.members()).isEqualTo(members);
+    }
+
     private static CertifiedBlock certified(Block block, int round, int signers) {
         Signature unchecked = Signature.fromHex("22".repeat(64));
         return new CertifiedBlock(
@@ -90,5 +139,20 @@ class MembershipProofTest {
                                 .limit(signers)
                                 .map(key -> new CommitSignature(key, unchecked))
                                 .toList()));
+    }
+
+    private static Transaction join(int number) {
+        Signer key = TestKeys.signer("new-" + number);
+        Address owner = Address.of(key.publicKey(), GENESIS.type());
+        Member member =
+                new Member(key.publicKey(), MasternodeTier.FREE, owner.toString(), "new-" + number);
+        OutPoint coin = new OutPoint(Hash.ZERO, number);
+        Bytes script = MembershipRecord.join(member, owner, Hash.ZERO, coin, key).toScript();
+        return new Transaction(
+                1,
+                List.of(new TxInput(coin, Bytes.EMPTY, 0)),
+                List.of(new TxOutput(0, script)),
+                0,
+                0);
     }
 }
