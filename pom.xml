@@ -84,6 +84,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <osgi-annotation.version>8.1.0</osgi-annotation.version>
     <picocli.version>4.7.7</picocli.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit.version>1.2.3</pitest-junit.version>
     <playwright.version>1.64.0</playwright.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -581,6 +583,24 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- For .ci/mutants, beside "nightly", which writes the class path: PIT runs one module's tests against another's classes. -->
+      <id>mutants</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-command-line</artifactId>
+          <version>${pitest.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-junit5-plugin</artifactId>
+          <version>${pitest-junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- One native library per platform: the classifiers of those libraries that have one. -->
     <profile>

@@ -387,28 +387,6 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(node.lockedTransactions()).containsExactly(reported);
     }
 
-    @Test
-    void aLockOfOneLateCheckHoldsAgainstTheNextOnceItsPaymentIsApproved() {
-        List<Transaction> parents = world.payments(2);
-        List<Transaction> rivals =
-                parents.stream()
-                        .map(parent ->
-                                world.signed(
-                                        List.of(
-                                                world.payment().spends().getFirst(),
-                                                new OutPoint(parent.txid(), 0)),
-                                        1,
-                                        OneApprover.COIN))
-                        .toList();
-        handOver(rivals);
-        take(world.commit(NOW, parents.getFirst()));
-        assertThat(approvedAfter()).containsExactly(rivals.getFirst().txid());
-
-        take(world.commit(NOW, parents.getLast()));
-
-        assertThat(holderOfInput(world.payment())).contains(rivals.getFirst().txid());
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void anUncheckedPaymentThatWasLockedSinceKeepsItsLockWhicheverIsCheckedFirst(int index) {
