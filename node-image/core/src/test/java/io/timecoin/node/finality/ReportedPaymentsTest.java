@@ -13,6 +13,7 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.step.Slices;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -397,6 +398,16 @@ class ReportedPaymentsTest extends ScriptedVoters {
         take(new FinalityEvent.Started());
 
         assertThat(holderOfInput(rivals[index])).contains(rivals[index].txid());
+    }
+
+    @Test
+    void twoUncheckedRivalsContestTheirOutputAlsoInDifferentSlices() {
+        leaveUnchecked(world.payment(), world.secondPayment());
+        node = world.restarted(new Slices(1, 1, 1, 1, 1, 1, 1));
+
+        take(new FinalityEvent.Started());
+
+        assertThat(approvedAfter()).isEmpty();
     }
 
     /** Prepares a process whose store has completed the handover without checking the payments, as 1.2.0 could. */
