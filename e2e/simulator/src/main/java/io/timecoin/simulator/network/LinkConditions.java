@@ -93,7 +93,8 @@ public final class LinkConditions {
     }
 
     public boolean arePartitioned(Endpoint one, Endpoint other) {
-        boolean areStrangers = one != other && strangers.contains(one) && strangers.contains(other);
+        boolean areStrangers =
+                !one.equals(other) && strangers.contains(one) && strangers.contains(other);
         return areStrangers
                 || islands.stream()
                         .anyMatch(island -> island.contains(one) != island.contains(other));

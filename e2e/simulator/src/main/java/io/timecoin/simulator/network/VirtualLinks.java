@@ -120,7 +120,7 @@ public final class VirtualLinks {
     public void send(Endpoint from, ConnectionId connection, Message message) {
         VirtualSocket socket = sockets.get(connection);
         if (socket == null
-                || socket.host != from
+                || !socket.host.equals(from)
                 || conditions.drops(from, socket.other.host, message)) {
             return;
         }
@@ -152,7 +152,9 @@ public final class VirtualLinks {
     public Optional<ConnectionId> connection(Endpoint here, Endpoint there) {
         return sockets.values().stream()
                 .filter(socket ->
-                        socket.isOpened && socket.host == here && socket.other.host == there)
+                        socket.isOpened
+                                && socket.host.equals(here)
+                                && socket.other.host.equals(there))
                 .map(socket -> socket.id)
                 .findFirst();
     }
@@ -199,7 +201,7 @@ public final class VirtualLinks {
     }
 
     private List<VirtualSocket> socketsOf(Endpoint node) {
-        return sockets.values().stream().filter(socket -> socket.host == node).toList();
+        return sockets.values().stream().filter(socket -> socket.host.equals(node)).toList();
     }
 
     private void reset(VirtualSocket socket) {
