@@ -184,7 +184,7 @@ final class QueryResponder {
         if (end >= 0) {
             last = Math.min(last, end);
         }
-        return asManyAsFit(chain::block, start, last, shortLines);
+        return asManyAsFit(chain, start, last, shortLines);
     }
 
     /** In a large voter set, certificates are larger than their blocks. Peers with short lines never get them. */
