@@ -41,8 +41,8 @@ public final class RecoveryDefects {
                     new Defect(
                             "later certificates ignored",
                             HANDOVER + "LockConflicts",
-                            "isFree",
-                            new Defect.Returns(false),
+                            "onCertificate",
+                            new Defect.DoesNothing(),
                             Scenario.CERTIFICATE_OF_ONE_SURVIVOR,
                             "final payments are in blocks"),
                     new Defect(
