@@ -128,6 +128,9 @@ final class ReleaseCommand implements Callable<Integer> {
             Path folder, List<Architecture> processors, Map<Architecture, Path> givenJavas)
             throws IOException {
         Path root = context.requireCheckout();
+        String changelog = Files.readString(root.resolve("CHANGELOG.md"));
+        Files.writeString(
+                folder.resolve(ReleaseNotes.FILE), ReleaseNotes.of(changelog, Version.NUMBER));
         Instant time = Distribution.releaseTime(root);
         Map<Architecture, Path> runtimes = new EnumMap<>(givenJavas);
         for (Architecture architecture : processors) {
