@@ -40,7 +40,7 @@
     <!-- The version of all modules, programs and images. VersionTest names the manifests that repeat it. -->
     <revision>1.3.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Same sources, same bytes: archive entries carry this time. -->
+    <!-- The timestamp of archive entries, for reproducible builds. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Replaced by tools that instrument tests; Surefire reads it late. -->
@@ -57,7 +57,7 @@
     <tests.jvm.timeout>1800</tests.jvm.timeout>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-    <!-- A release publishes what other programs build on, and lists what the programs are made of that people run. -->
+    <!-- A release publishes the libraries, and a bill of materials for each program. -->
     <library.skip>false</library.skip>
     <program.skip>true</program.skip>
 
@@ -393,8 +393,8 @@
           <version>3.2.0</version>
         </plugin>
         <!--
-          Programs that were built on a released module go on compiling and running: its public types are compared with
-          those of the release, which stand as a jar in the test resources. What is new may stand beside.
+          Checks source and binary compatibility: a released module's public types are compared with those of the
+          release, which are in a jar in the test resources. Additions are allowed.
         -->
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
@@ -433,7 +433,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <!-- These tests mostly wait: the second compiler would only take the processor from what they wait for. -->
+            <!-- These tests mostly wait: C2 would only take CPU from the processes that they wait for. -->
             <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -522,7 +522,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.6</version>
         <configuration>
-          <!-- By default it also runs what begins with "Test", such as TestnetIT. -->
+          <!-- By default it also runs classes whose names begin with "Test", such as TestnetIT. -->
           <includes>
             <include>**/*Test.java</include>
           </includes>
@@ -602,7 +602,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- One native library per platform: the classifiers of those libraries that have one. -->
+    <!-- One profile per platform sets the classifiers of the native libraries. -->
     <profile>
       <id>linux-x86_64</id>
       <activation>
@@ -622,7 +622,7 @@
       </activation>
       <properties>
         <accp.platform>linux-aarch_64</accp.platform>
-        <!-- There is no jar for this processor alone: its library is in the one for all, which the node's build unpacks. -->
+        <!-- RocksDB has no jar for this architecture, so the node's build unpacks its library from the multi-platform jar. -->
         <rocksdb.classes>linux64</rocksdb.classes>
         <rocksdb.platform>linux-aarch64</rocksdb.platform>
         <netty.platform>linux-aarch_64</netty.platform>
@@ -654,7 +654,7 @@
     </profile>
     <profile>
       <!--
-        What timenet release needs of the build besides: bills of materials of the three programs, and the libraries as a
+        Additional output for timenet release: bills of materials of the three programs, and the libraries as a
         repository in target/maven, with sources and documentation.
       -->
       <id>release</id>

@@ -1,8 +1,8 @@
-# What the alerts of manifests/monitoring say of chains with quick and with slow blocks; .ci/alerts runs it.
+# Tests the alerts of manifests/monitoring at short and long block intervals. Run it with .ci/alerts.
 rule_files: [alerts.yaml]
 evaluation_interval: 1m
 tests:
-  - name: blocks every two hours are no standstill, and a third slot without one is
+  - name: a chain with two-hour blocks is reported only after three slots without one
     interval: 1m
     input_series:
       - {series: 'time_node_block_interval_seconds{namespace="chain", job="slow", pod="gold-0"}', values: 7200x600}
@@ -15,9 +15,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: chain, job: slow}
             exp_annotations:
-              summary: No block for three slots
-              action: Bring back masternodes until a quorum is live; timenet status or the TimeNetwork names them.
-  - name: a quick chain that stands still is told within minutes
+              summary: The chain has produced no block for three slots
+              action: Run timenet status or kubectl describe tnet, and start the masternodes that are down until a quorum is live.
+              runbook: docs/disaster-recovery.md#a-lost-quorum
+  - name: a halted chain with short blocks is reported within minutes
     interval: 1m
     input_series:
       - {series: 'time_node_block_interval_seconds{namespace="chain", job="quick", pod="gold-0"}', values: 2x60}
@@ -30,9 +31,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: chain, job: quick}
             exp_annotations: &standstill
-              summary: No block for three slots
-              action: Bring back masternodes until a quorum is live; timenet status or the TimeNetwork names them.
-  - name: nodes that have seen no block since their start have three slots from then, whoever restarts beside them
+              summary: The chain has produced no block for three slots
+              action: Run timenet status or kubectl describe tnet, and start the masternodes that are down until a quorum is live.
+              runbook: docs/disaster-recovery.md#a-lost-quorum
+  - name: nodes that have seen no block since their start have three slots from then, even if others restart
     interval: 1m
     input_series:
       - {series: 'time_node_block_interval_seconds{namespace="chain", job="new", pod="gold-0"}', values: 600x120}
@@ -49,7 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: chain, job: stuck}
             exp_annotations: *standstill
-  - name: a chain that has slept for an hour alarms nobody, unless no block comes within three slots
+  - name: a chain that resumes from hibernation has three slots for its first block
     interval: 1m
     input_series:
       - {series: 'time_node_block_interval_seconds{namespace="chain", job="slept", pod="gold-0"}', values: 60x10 _x49 60x30}
@@ -65,7 +67,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: chain, job: slept}
             exp_annotations: *standstill
-  - name: nodes of a version that does not tell its interval have half an hour
+  - name: nodes of a version that does not report its interval have half an hour
     interval: 1m
     input_series:
       - {series: 'time_node_last_block_timestamp_seconds{namespace="chain", job="old", pod="gold-0"}', values: 60x60}
@@ -76,7 +78,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: chain, job: old}
             exp_annotations: *standstill
-  - name: a rollout that failed is told for an hour, also the first one; one that the next spec replaced is not
+  - name: a failed rollout is reported for an hour, also the first one; one that the next spec replaced is not
     interval: 1m
     input_series:
       - {series: 'time_operator_rollouts_total{namespace="chain", network="bad", outcome="rolled_back"}', values: _x30 1x120}
@@ -88,8 +90,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: chain, network: bad}
             exp_annotations:
-              summary: "A rollout failed: it was taken back, or waits for a person"
-              action: kubectl describe tnet tells which gate failed, and why.
+              summary: A rollout failed, and was rolled back or needs manual action
+              action: Read the cause in the RolloutComplete condition in kubectl describe tnet, then fix or revert the spec.
+              runbook: docs/troubleshoot.md#a-rollout-is-stuck
       - {eval_time: 1h40m, alertname: TimeRolloutFailed}
   - name: masternodes that all fail their scrapes are reported without the operator; one of two, or another job, is not
     interval: 1m
@@ -108,7 +111,8 @@ tests:
           - exp_labels: {severity: critical, namespace: chain, job: dead}
             exp_annotations:
               summary: No masternode answers scrapes
-              action: Look for crash loops and full volumes with kubectl get pods and kubectl describe tnet.
+              action: Run kubectl get pods and kubectl describe tnet, and check for crash loops and full volumes.
+              runbook: docs/troubleshoot.md#a-node-does-not-start
   - name: all masternodes down is critical and one down is a warning; a restart or hibernation is neither
     interval: 1m
     input_series:
@@ -128,7 +132,8 @@ tests:
           - exp_labels: {severity: critical, namespace: chain, network: all}
             exp_annotations:
               summary: No masternode of the network is live
-              action: Look for crash loops and full volumes with kubectl get pods and kubectl describe tnet.
+              action: Run kubectl get pods and kubectl describe tnet, and check for crash loops and full volumes.
+              runbook: docs/troubleshoot.md#a-node-does-not-start
       - {eval_time: 25m, alertname: TimeMasternodeDown}
       - eval_time: 26m
         alertname: TimeMasternodeDown
@@ -136,7 +141,8 @@ tests:
           - exp_labels: {severity: warning, namespace: chain, network: one}
             exp_annotations:
               summary: A masternode has been down for 15 minutes
-              action: timenet status or kubectl describe tnet names it. Bring it back before another one fails.
+              action: Find it with timenet status or kubectl describe tnet, and bring it back before another one fails.
+              runbook: docs/disaster-recovery.md#a-dead-host
   - name: seats that tolerate no fault are reported, and a standby that waits longer than a probation
     interval: 1m
     input_series:
@@ -153,6 +159,7 @@ tests:
             exp_annotations:
               summary: The chain has fewer than four seats, or one of its last four voters is absent
               action: Add or endorse a masternode, or bring back the voter that the FaultTolerant condition names.
+              runbook: docs/troubleshoot.md#reasons-and-what-to-do
       - {eval_time: 119m, alertname: TimeMasternodeNotSeated}
       - eval_time: 120m
         alertname: TimeMasternodeNotSeated
@@ -160,7 +167,8 @@ tests:
           - exp_labels: {severity: warning, namespace: chain, network: guest}
             exp_annotations:
               summary: A registered masternode has had no vote for two hours
-              action: The Seated condition in kubectl describe tnet says what it waits for.
+              action: Read the Seated condition in kubectl describe tnet. Start the masternode if it is down, or ask the other owners to endorse it.
+              runbook: docs/troubleshoot.md#reasons-and-what-to-do
   - name: Degraded is reported although its reason changes
     interval: 1m
     input_series:
@@ -175,7 +183,8 @@ tests:
           - exp_labels: {severity: warning, namespace: chain, network: ill}
             exp_annotations:
               summary: The network is Degraded and needs manual action
-              action: The message of the Degraded condition in kubectl describe tnet says what to do.
+              action: Follow the message of the Degraded condition in kubectl describe tnet.
+              runbook: docs/troubleshoot.md#reasons-and-what-to-do
   - name: stopped payments are reported, unless the network starts or hibernates
     interval: 1m
     input_series:
@@ -190,7 +199,8 @@ tests:
           - exp_labels: {severity: critical, namespace: chain, network: busy}
             exp_annotations:
               summary: Payments do not become final
-              action: The PaymentsFinal condition in kubectl describe tnet names the masternodes that approve none, and why.
+              action: Read the PaymentsFinal condition in kubectl describe tnet, which names the masternodes that do not approve, and start those that are down.
+              runbook: docs/troubleshoot.md#reasons-and-what-to-do
   - name: a node that stays slow is reported, and one that a full block delays is not
     interval: 1m
     input_series:
@@ -203,8 +213,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, pod: starved}
             exp_annotations:
-              summary: Events wait more than a second for a masternode's event loop
+              summary: A masternode's event loop lags by more than a second
               action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
+              runbook: docs/production.md#sizing-cpu-memory-and-disk
   - name: a wrong clock and a chain that is ahead of all clocks are reported
     interval: 1m
     input_series:
@@ -219,15 +230,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, pod: ahead}
             exp_annotations:
-              summary: A node's clock differs from those of its peers
-              action: Check the NTP client on its host, and on theirs.
+              summary: A node's clock differs from its peers' by more than 2 seconds
+              action: Check the NTP client on its host and on its peers' hosts.
+              runbook: docs/production.md#clock-synchronisation-ntp
       - eval_time: 6m
         alertname: TimeChainAheadOfClock
         exp_alerts:
           - exp_labels: {severity: warning, namespace: chain, job: waiting}
             exp_annotations:
               summary: The newest block has a slot in the future
-              action: Clocks were ahead. Blocks resume when time_node_chain_ahead_seconds reaches 0; payments become final meanwhile.
+              action: Check the hosts' clocks, which were ahead. Blocks resume when time_node_chain_ahead_seconds reaches 0; payments still become final.
+              runbook: docs/production.md#clock-synchronisation-ntp
   - name: a certificate that expires soon is reported, and a node without TLS is not
     interval: 1m
     input_series:
@@ -241,7 +254,8 @@ tests:
           - exp_labels: {severity: warning, namespace: chain, job: soon}
             exp_annotations:
               summary: The TLS certificate of the RPC port expires within a week, or has expired
-              action: Renew it. If the new one is in place, the log of the node says why it was refused.
+              action: Renew the certificate. If you already have, the node's log says why it refused the new one.
+              runbook: docs/security.md#tls
   - name: a forgotten promotion is reported, and a long soak is not
     interval: 1m
     input_series:
@@ -255,6 +269,7 @@ tests:
             exp_annotations:
               summary: A rollout has waited for its promotion for a day
               action: Run timenet promote, or revert the spec.
+              runbook: docs/rollouts.md#hold-at-the-canary
   - name: an overdue backup is reported, and a first one that is still to come is not
     interval: 1m
     input_series:
@@ -268,7 +283,8 @@ tests:
           - exp_labels: {severity: warning, namespace: chain, network: late}
             exp_annotations:
               summary: The scheduled backup failed or is overdue
-              action: The BackedUp condition in kubectl describe tnet says why.
+              action: Read the BackedUp condition in kubectl describe tnet, and check the backup Job's events and log.
+              runbook: docs/backups.md#schedule-backups-on-kubernetes
   - name: the operator is absent when its last replica fails or has no target, and not before
     interval: 1m
     input_series:
@@ -283,5 +299,6 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: No replica of the operator answers scrapes
-              action: Look at the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
+              action: Check the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
+              runbook: docs/troubleshoot.md#collect-a-report
       - {eval_time: 50m, alertname: TimeOperatorAbsent, exp_alerts: *absent}

@@ -13,7 +13,7 @@
 
   <artifactId>time-e2e</artifactId>
   <name>TIME Coin: end-to-end tests</name>
-  <description>Networks of real processes, brought up, upgraded and broken.</description>
+  <description>End-to-end tests that start, upgrade and break networks of real processes.</description>
 
   <properties>
     <library.skip>true</library.skip>
@@ -42,7 +42,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Not on the class path: it is built before, for its image. -->
+    <!-- Not on the class path: the dependency only has it built first, for its image. -->
     <dependency>
       <groupId>io.timecoin</groupId>
       <artifactId>time-operator</artifactId>
@@ -62,7 +62,7 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Drives a browser that the machine has; it would like to fetch one of its own, which the tests forbid. -->
+    <!-- Drives an installed browser; the tests disable its own browser download. -->
     <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
@@ -73,7 +73,7 @@
 
   <build>
     <plugins>
-      <!-- The tests run what a person runs: the packaged command line and the packaged node of this checkout. -->
+      <!-- The tests run the packaged command line and node of this checkout, as a user does. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -85,7 +85,7 @@
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
             <builds.first>${tests.everything}</builds.first>
           </systemPropertyVariables>
-          <!-- Its helper to clean up would have to be pulled; tests remove what they made. -->
+          <!-- Ryuk would have to be pulled; the tests remove their own containers. -->
           <environmentVariables>
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
           </environmentVariables>

@@ -33,9 +33,9 @@ podLabels: {}
 
 # Alerts, a PodMonitor of the operator and a dashboard, for clusters with the Prometheus operator and Grafana's dashboard sidecar.
 monitoring: false
-# Labels of alerts and PodMonitor: those by which a Prometheus selects, such as release.
+# Labels for the alerts and the PodMonitor that your Prometheus selects by, such as release.
 monitoringLabels: {}
 
-# Asks the operator whether it is ready, in `helm test`.
+# The Pod with which `helm test` checks the operator's readiness.
 test:
   image: busybox:1.37

@@ -1,3 +1,4 @@
+# Each runbook annotation is a path in the project's repository.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -7,19 +8,20 @@ spec:
     - name: time-masternodes
       rules:
         - alert: TimeSlotsMissed
-          # Nodes that have all started lately were asleep, or are replaced together: the slots from before are no news.
+          # Ignored for 15 minutes after all nodes have started, because hibernation and a restart of all nodes miss slots.
           expr: >-
             sum by (namespace, job) (increase(time_node_slots_missed_total[10m])) > 0
             unless time() - min by (namespace, job) (time_node_start_timestamp_seconds) < 900
           for: 1m
           labels: {severity: warning}
           annotations:
-            summary: Blocks came after their slot
-            action: Look for "round started" in the logs, and at time_node_store_write_seconds for slow disks.
+            summary: Blocks were committed after their slot
+            action: Search the logs for "round started" to find the leader that timed out, and check time_node_store_write_seconds for a slow disk.
+            runbook: docs/watch.md#logs
         - alert: TimeNoBlocks
-          # Since the newest block; where all nodes have started since then, as after a sleep, since the first did; or
-          # since the start of nodes that have seen none. Nodes that do not tell their interval are taken for mainnet's; a
-          # quick chain has two minutes, for restarts.
+          # Counts from the newest block. If all nodes started after it, as after hibernation, it counts from the first start,
+          # and if no node has seen a block, from the last. The limit is at least two minutes, to allow for restarts, and
+          # 30 minutes for nodes that do not report their block interval.
           expr: >-
             time() - (min by (namespace, job) (time_node_start_timestamp_seconds)
             > max by (namespace, job) (time_node_last_block_timestamp_seconds > 0)
@@ -29,8 +31,9 @@ spec:
             or 1800 + 0 * max by (namespace, job) (time_node_last_block_timestamp_seconds))
           labels: {severity: critical}
           annotations:
-            summary: No block for three slots
-            action: Bring back masternodes until a quorum is live; timenet status or the TimeNetwork names them.
+            summary: The chain has produced no block for three slots
+            action: Run timenet status or kubectl describe tnet, and start the masternodes that are down until a quorum is live.
+            runbook: docs/disaster-recovery.md#a-lost-quorum
         - alert: TimeMasternodesUnreachable
           # Alerts on a node's own metrics go silent with the node. This one needs neither a node nor the operator to
           # answer. A hibernated network has no targets, and so no series "up".
@@ -41,48 +44,55 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: No masternode answers scrapes
-            action: Look for crash loops and full volumes with kubectl get pods and kubectl describe tnet.
+            action: Run kubectl get pods and kubectl describe tnet, and check for crash loops and full volumes.
+            runbook: docs/troubleshoot.md#a-node-does-not-start
         - alert: TimeNodeHalted
           expr: time_node_halted == 1
           labels: {severity: critical}
           annotations:
-            summary: A masternode signs nothing more, since going on could do harm
-            action: Keep its data folder, read its log, ask.
+            summary: A masternode has halted and no longer signs
+            action: Read the cause in its log. Upgrade it if it does not know the active rule set; otherwise keep its data directory and report the fault.
+            runbook: docs/troubleshoot.md#reasons-and-what-to-do
         - alert: TimeSignedTwice
           expr: increase(time_node_evidence_total[1h]) > 0
           labels: {severity: critical}
           annotations:
-            summary: A masternode signed two different things
-            action: Its key runs in two places. Stop both, find out why, start one.
+            summary: A masternode has double-signed
+            action: Its key probably runs in two places; the log line "a masternode signed twice" names it. Stop both, find the cause, and start only one.
+            runbook: docs/watch.md#logs
         - alert: TimeNodeSyncing
           expr: min_over_time(time_node_syncing[15m]) == 1 unless time_node_halted == 1
           labels: {severity: warning}
           annotations:
-            summary: A masternode has been fetching blocks for a quarter of an hour
-            action: Its log says whom it asks; compare its height with that of the others.
+            summary: A masternode has been syncing for 15 minutes
+            action: Compare its height with the others' in timenet status. If it does not rise, check its log and its connections.
+            runbook: docs/watch.md#find-a-missing-connection
         - alert: TimeNodeSlow
           # A full block delays events for seconds, but only at one scrape in ten minutes.
           expr: quantile_over_time(0.5, time_node_event_loop_delay_seconds[5m]) > 1
           for: 5m
           labels: {severity: warning}
           annotations:
-            summary: Events wait more than a second for a masternode's event loop
+            summary: A masternode's event loop lags by more than a second
             action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
+            runbook: docs/production.md#sizing-cpu-memory-and-disk
         - alert: TimeClockSkew
-          # Peers tell their time in whole seconds.
+          # Peers report their time in whole seconds.
           expr: abs(time_node_clock_offset_seconds) > 2
           for: 5m
           labels: {severity: warning}
           annotations:
-            summary: A node's clock differs from those of its peers
-            action: Check the NTP client on its host, and on theirs.
+            summary: A node's clock differs from its peers' by more than 2 seconds
+            action: Check the NTP client on its host and on its peers' hosts.
+            runbook: docs/production.md#clock-synchronisation-ntp
         - alert: TimeChainAheadOfClock
           expr: min by (namespace, job) (time_node_chain_ahead_seconds) > 10
           for: 2m
           labels: {severity: warning}
           annotations:
             summary: The newest block has a slot in the future
-            action: Clocks were ahead. Blocks resume when time_node_chain_ahead_seconds reaches 0; payments become final meanwhile.
+            action: Check the hosts' clocks, which were ahead. Blocks resume when time_node_chain_ahead_seconds reaches 0; payments still become final.
+            runbook: docs/production.md#clock-synchronisation-ntp
         - alert: TimeCertificateExpiring
           # cert-manager renews a certificate of 90 days with 30 days left.
           expr: min by (namespace, job) (time_node_rpc_certificate_expiry_timestamp_seconds > 0) - time() < 7 * 86400
@@ -90,7 +100,8 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: The TLS certificate of the RPC port expires within a week, or has expired
-            action: Renew it. If the new one is in place, the log of the node says why it was refused.
+            action: Renew the certificate. If you already have, the node's log says why it refused the new one.
+            runbook: docs/security.md#tls
     - name: time-operator
       rules:
         - alert: TimeAllMasternodesDown
@@ -101,9 +112,10 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: No masternode of the network is live
-            action: Look for crash loops and full volumes with kubectl get pods and kubectl describe tnet.
+            action: Run kubectl get pods and kubectl describe tnet, and check for crash loops and full volumes.
+            runbook: docs/troubleshoot.md#a-node-does-not-start
         - alert: TimeMasternodeDown
-          # Longer than a rollout keeps masternodes down, wave after wave.
+          # Long enough that the consecutive waves of a rollout do not fire it.
           expr: >-
             max by (namespace, network) (time_operator_masternodes{state="live"}) > 0
             < max by (namespace, network) (time_operator_masternodes{state="desired"})
@@ -111,7 +123,8 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: A masternode has been down for 15 minutes
-            action: timenet status or kubectl describe tnet names it. Bring it back before another one fails.
+            action: Find it with timenet status or kubectl describe tnet, and bring it back before another one fails.
+            runbook: docs/disaster-recovery.md#a-dead-host
         - alert: TimeNoFaultTolerance
           expr: max by (namespace, network) (time_operator_condition{type="FaultTolerant", status="False"})
           for: 15m
@@ -119,8 +132,9 @@ spec:
           annotations:
             summary: The chain has fewer than four seats, or one of its last four voters is absent
             action: Add or endorse a masternode, or bring back the voter that the FaultTolerant condition names.
+            runbook: docs/troubleshoot.md#reasons-and-what-to-do
         - alert: TimeMasternodeNotSeated
-          # An unseated voter returns after an hour at the head. A full chain is nothing to act on.
+          # An unseated voter returns after an hour at the head. NoFreeSeat needs no action.
           expr: >-
             max by (namespace, network)
             (time_operator_condition{type="Seated", status="False", reason=~"EndorsementMissing|Seating|Unseated"})
@@ -128,14 +142,16 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: A registered masternode has had no vote for two hours
-            action: The Seated condition in kubectl describe tnet says what it waits for.
+            action: Read the Seated condition in kubectl describe tnet. Start the masternode if it is down, or ask the other owners to endorse it.
+            runbook: docs/troubleshoot.md#reasons-and-what-to-do
         - alert: TimeNetworkDegraded
           expr: max by (namespace, network) (time_operator_condition{type="Degraded", status="True"})
           for: 5m
           labels: {severity: warning}
           annotations:
             summary: The network is Degraded and needs manual action
-            action: The message of the Degraded condition in kubectl describe tnet says what to do.
+            action: Follow the message of the Degraded condition in kubectl describe tnet.
+            runbook: docs/troubleshoot.md#reasons-and-what-to-do
         - alert: TimePaymentsStopped
           expr: >-
             max by (namespace, network)
@@ -144,17 +160,19 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: Payments do not become final
-            action: The PaymentsFinal condition in kubectl describe tnet names the masternodes that approve none, and why.
+            action: Read the PaymentsFinal condition in kubectl describe tnet, which names the masternodes that do not approve, and start those that are down.
+            runbook: docs/troubleshoot.md#reasons-and-what-to-do
         - alert: TimeBackupOverdue
-          # The operator judges by spec.backup.schedule, so this holds for hourly and for weekly backups.
+          # The condition follows spec.backup.schedule, so this works for hourly and for weekly backups.
           expr: max by (namespace, network) (time_operator_condition{type="BackedUp", status="False"})
           for: 15m
           labels: {severity: warning}
           annotations:
             summary: The scheduled backup failed or is overdue
-            action: The BackedUp condition in kubectl describe tnet says why.
+            action: Read the BackedUp condition in kubectl describe tnet, and check the backup Job's events and log.
+            runbook: docs/backups.md#schedule-backups-on-kubernetes
         - alert: TimeRolloutFailed
-          # The first one of its kind begins a series, which increase does not count.
+          # The first failure creates the series, which increase() does not count.
           expr: >-
             sum by (namespace, network) (
             time_operator_rollouts_total{outcome=~"rolled_back|paused|failed"}
@@ -162,8 +180,9 @@ spec:
             or increase(time_operator_rollouts_total{outcome=~"rolled_back|paused|failed"}[1h])) > 0
           labels: {severity: warning}
           annotations:
-            summary: "A rollout failed: it was taken back, or waits for a person"
-            action: kubectl describe tnet tells which gate failed, and why.
+            summary: A rollout failed, and was rolled back or needs manual action
+            action: Read the cause in the RolloutComplete condition in kubectl describe tnet, then fix or revert the spec.
+            runbook: docs/troubleshoot.md#a-rollout-is-stuck
         - alert: TimeRolloutAwaitingPromotion
           # Scaling and the next release wait behind it.
           expr: max by (namespace, network) (time_operator_condition{type="RolloutComplete", reason="AwaitingPromotion"})
@@ -172,6 +191,7 @@ spec:
           annotations:
             summary: A rollout has waited for its promotion for a day
             action: Run timenet promote, or revert the spec.
+            runbook: docs/rollouts.md#hold-at-the-canary
         - alert: TimeOperatorAbsent
           # The other alerts of this group go silent with the operator. The PodMonitor names the job NAMESPACE/time-operator.
           expr: absent(up{job=~"(.+/)?time-operator"} == 1)
@@ -179,11 +199,13 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: No replica of the operator answers scrapes
-            action: Look at the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
+            action: Check the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
+            runbook: docs/troubleshoot.md#collect-a-report
         - alert: TimeOperatorFails
           expr: sum(rate(time_operator_passes_seconds_count{outcome="failure"}[5m])) > 0
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: The operator cannot finish its passes
-            action: Read its log; often the API server refuses or does not answer.
+            summary: The operator's reconciles have been failing for 10 minutes
+            action: Read the log of the Deployment time-operator, and check that the API server answers and accepts its requests.
+            runbook: docs/troubleshoot.md#collect-a-report

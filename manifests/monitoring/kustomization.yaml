@@ -1,5 +1,5 @@
 # kubectl apply -k manifests/monitoring: for clusters with the Prometheus operator and Grafana's dashboard sidecar.
-# Set spec.monitoring.serviceMonitor in a TimeNetwork, and its masternodes are scraped.
+# Set spec.monitoring.serviceMonitor in a TimeNetwork to scrape its masternodes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: time-system

@@ -1,4 +1,4 @@
-# Both replicas of the operator; what they say of networks keeps its own labels namespace and network.
+# Scrapes every replica of the operator. A network's metrics keep their own namespace and network labels.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

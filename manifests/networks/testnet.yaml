@@ -1,4 +1,4 @@
-# Four masternodes on one machine: `./timenet up` starts this network, `kubectl apply -f` takes it too.
+# Four masternodes on one machine: `./timenet up` starts this network, and `kubectl apply -f` accepts it too.
 # Blocks and gates are quick, so that an upgrade can be watched.
 apiVersion: time-coin.io/v1alpha1
 kind: TimeNetwork
@@ -9,7 +9,7 @@ spec:
   chain:
     network: Testnet
     blockInterval: 2s
-    admission: Free      # masternodes may join and leave: change replicas, and bring this file up again
+    admission: Free      # masternodes may join and leave: change replicas, and apply this file again
   masternodes:
     - {name: gold, tier: Gold, replicas: 1}
     - {name: silver, tier: Silver, replicas: 1}

@@ -1,5 +1,5 @@
-# The operator for its own namespace alone, without any right outside of it: kubectl apply -k manifests/operator-one-namespace
-# The rights within the namespace are those of manifests/operator.
+# Confines the operator to its own namespace, with no permission outside it: kubectl apply -k manifests/operator-one-namespace
+# Its permissions in the namespace are those of manifests/operator.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# Two replicas: one acts, the other waits and goes on where it ended.
+# Two replicas with leader election. The standby takes over from the stored status, also during a rollout.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -28,11 +28,11 @@ spec:
           imagePullPolicy: IfNotPresent
           ports:
             - {name: http, containerPort: 8080}
-          # It is ready when its informers have what is there; a replica that waits for its turn is ready too.
+          # A replica is ready once its informers have synced, or while it stands by.
           startupProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 1
-            failureThreshold: 300 # a machine busy with all that starts at once takes a minute
+            failureThreshold: 300 # startup can take a minute on a busy host
           livenessProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 10
@@ -41,7 +41,7 @@ spec:
             httpGet: {path: /health/ready, port: http}
             periodSeconds: 5
             timeoutSeconds: 5
-          # About 160 MB resident; ./timenet bench rollout --on … measures memory, processor time and start.
+          # About 160 MB resident; ./timenet bench rollout --on … measures memory, CPU and startup time.
           resources:
             requests: {cpu: 50m, memory: 192Mi}
             limits: {memory: 320Mi}
@@ -50,7 +50,7 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
-            # The root is read-only; Java and Vert.x want a folder to write.
+            # The root file system is read-only, and Java and Vert.x need a writable directory.
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: tmp

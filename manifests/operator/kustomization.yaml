@@ -1,4 +1,4 @@
-# All that an install takes: kubectl apply -k manifests/operator
+# Installs the CRD and the operator: kubectl apply -k manifests/operator
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

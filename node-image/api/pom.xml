@@ -13,7 +13,7 @@
 
   <artifactId>time-api</artifactId>
   <name>TIME Coin: API of a node</name>
-  <description>What a node answers on its RPC port: the OpenRPC document, and a client for it.</description>
+  <description>The node's JSON-RPC API: its OpenRPC document and a Java client.</description>
 
   <dependencies>
     <dependency>

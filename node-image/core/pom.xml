@@ -44,7 +44,7 @@
 
   <build>
     <plugins>
-      <!-- The core has no state outside of its objects: its tests run side by side, on every processor. -->
+      <!-- The core has no static state, so its tests run in parallel, on every core. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

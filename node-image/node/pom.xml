@@ -98,7 +98,7 @@
   <build>
     <finalName>time-node</finalName>
     <plugins>
-      <!-- The fuzzer instruments every class of its Java, so its tests have one of their own. -->
+      <!-- The fuzzer instruments every class in its JVM, so the fuzz tests get a JVM of their own. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -122,7 +122,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- What the image is made of: target/lib, target/native, the module's own jar and target/jvm.options. -->
+      <!-- The contents of the image: target/lib, target/native, the module's own jar and target/jvm.options. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -136,17 +136,17 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <!-- Two of them are changed below, always from what the repository holds. -->
+              <!-- Two jars are modified below, so always start from fresh copies. -->
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
         </executions>
       </plugin>
       <!--
-        Native libraries of this platform lie in target/native, so that a start unpacks nothing: it is faster and the
-        root file system may be read-only. The jars lose what they then carry in vain, the libraries of other machines
-        included (macOS' stay). The crypto provider loses its signature: signed classes are checked one by one and are
-        left out of the AOT cache, and OpenJDK asks no signature of a provider of signatures.
+        Unpacks this platform's native libraries into target/native, so that startup is faster and the root file system
+        can be read-only. All native libraries but those for macOS are then removed from the jars. The crypto provider's
+        jar signature is removed too: signed classes are verified one by one and are left out of the AOT cache, and
+        OpenJDK does not require a signature provider to be signed.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -181,7 +181,7 @@
                          modificationtime="${project.build.outputTimestamp}">
                       <zipfileset src="${lib}/@{jar}" excludes="**/*.so,META-INF/PROVIDER.*"/>
                     </zip>
-                    <!-- A trained cache holds as long as the jars keep their times. -->
+                    <!-- An AOT cache is valid only while the jars keep their modification times. -->
                     <touch file="${project.build.directory}/stripped.jar"
                            datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssXXX"/>
                     <move file="${project.build.directory}/stripped.jar" tofile="${lib}/@{jar}"
@@ -220,7 +220,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- RocksDB's library for this processor is in the jar for all alone. -->
+      <!-- RocksDB's library for this architecture is only in the multi-platform jar. -->
       <id>linux-aarch64-store</id>
       <activation>
         <os><family>unix</family><name>Linux</name><arch>aarch64</arch></os>

@@ -13,7 +13,7 @@
 
   <artifactId>time-wallet</artifactId>
   <name>TIME Coin: wallet</name>
-  <description>Keys, the encrypted file that holds them, and the choice of coins. Knows no network.</description>
+  <description>Keys, the encrypted wallet file and coin selection, without network access.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>time-console</artifactId>
   <name>TIME Coin: console</name>
-  <description>A network in the browser: how it is, its connections, rollouts, blocks and payments.</description>
+  <description>The web console: a network's health, connections, rollouts, blocks and payments.</description>
 
   <properties>
     <library.skip>true</library.skip>

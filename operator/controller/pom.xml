@@ -13,7 +13,7 @@
 
   <artifactId>time-operator</artifactId>
   <name>TIME Coin: operator</name>
-  <description>The Kubernetes operator: observes masternodes, lets the rollout core decide, and applies what follows.</description>
+  <description>The Kubernetes operator: observes masternodes, lets the rollout core decide, and applies its actions.</description>
 
   <properties>
     <library.skip>true</library.skip>
@@ -26,7 +26,7 @@
   <!-- The first import of an artifact wins: Quarkus decides all versions but those of Jackson and Fabric8. -->
   <dependencyManagement>
     <dependencies>
-      <!-- Only tests have it, for CEL, which refuses the older one of Quarkus. -->
+      <!-- For tests only: CEL refuses Quarkus's older version. -->
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
@@ -68,7 +68,7 @@
       <groupId>io.timecoin</groupId>
       <artifactId>time-platform</artifactId>
       <exclusions>
-        <!-- The API server checks documents here. -->
+        <!-- On Kubernetes, the API server validates manifests. -->
         <exclusion>
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>
@@ -77,7 +77,7 @@
           <groupId>dev.cel</groupId>
           <artifactId>cel</artifactId>
         </exclusion>
-        <!-- Encrypts the wallet files of people. -->
+        <!-- Encrypts wallet files, which the operator never opens. -->
         <exclusion>
           <groupId>org.bouncycastle</groupId>
           <artifactId>bcprov-jdk18on</artifactId>
@@ -195,7 +195,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Tests against a real API server; skipped where there is none to be had. -->
+      <!-- Tests against a real API server; skipped if none is installed. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

@@ -13,7 +13,7 @@
 
   <artifactId>time-platform</artifactId>
   <name>TIME Coin: platform</name>
-  <description>What every platform does alike: genesis, keys and settings of a network's nodes, and asking them how they are.</description>
+  <description>Code that the platforms share: the genesis, keys and settings of a network's nodes, and polling their status.</description>
 
   <properties>
     <library.skip>true</library.skip>

@@ -49,7 +49,7 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <exclusions>
-        <!-- Its Netty is another one than the node's. -->
+        <!-- Its Netty version differs from the node's. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>

@@ -58,11 +58,11 @@ spec:
               value: {{ join "," .Values.watchNamespaces | default "JOSDK_ALL_NAMESPACES" | quote }}
           ports:
             - {name: http, containerPort: 8080}
-          # It is ready when its informers have what is there; a replica that waits for its turn is ready too.
+          # A replica is ready once its informers have synced, or while it stands by.
           startupProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 1
-            failureThreshold: 300 # a machine busy with all that starts at once takes a minute
+            failureThreshold: 300 # startup can take a minute on a busy host
           livenessProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 10
@@ -77,7 +77,7 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
-            # The root is read-only; Java and Vert.x want a folder to write.
+            # The root file system is read-only, and Java and Vert.x need a writable directory.
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: tmp

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  # Not the name of the Pod below, by which that would find itself.
+  # Differs from the test Pod's name, which would resolve to that Pod itself.
   name: time-operator-health
   annotations:
     helm.sh/hook: test
@@ -20,7 +20,7 @@ metadata:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
-  # The Service is as new as this Pod, and may lead nowhere at the first try.
+  # The Service is as new as this Pod, and may have no endpoints at the first attempt.
   restartPolicy: OnFailure
   activeDeadlineSeconds: 120
   {{- with or .Values.imagePullSecrets (.Values.global).imagePullSecrets }}

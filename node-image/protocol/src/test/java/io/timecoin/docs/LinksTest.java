@@ -48,6 +48,8 @@ class LinksTest {
 
     private static final Pattern DECISION = Pattern.compile("\\b[Dd]ecision (\\d+)");
 
+    private static final Pattern RUNBOOK = Pattern.compile("(?m)^ +runbook: (\\S+#\\S+)$");
+
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     @Test
@@ -62,6 +64,19 @@ class LinksTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyAlertLinksASectionOfTheManual() throws IOException {
+        String rules = Files.readString(PROJECT.resolve("manifests/monitoring/alerts.yaml"));
+        List<String> runbooks = RUNBOOK.matcher(rules).results().map(m -> m.group(1)).toList();
+
+        assertThat(runbooks)
+                .isNotEmpty()
+                .hasSameSizeAs(rules.lines().filter(line -> line.contains("- alert: ")).toList());
+        for (String runbook : runbooks) {
+            assertThat(leadsSomewhere(PROJECT.resolve("README.md"), runbook)).as(runbook).isTrue();
+        }
     }
 
     private static boolean leadsSomewhere(Path page, String target) throws IOException {
