@@ -88,7 +88,7 @@
       <groupId>io.timecoin</groupId>
       <artifactId>time-console</artifactId>
     </dependency>
-    <!-- Without its Quarkus extension, which pairs the LTS release with an SDK that can drop spec changes (fixed in 5.4). -->
+    <!-- Without its Quarkus extension: see decision 25. -->
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
       <artifactId>operator-framework-core</artifactId>
