@@ -86,4 +86,4 @@ jobs:
         run: |
           tar -C dist -czf "dist/time-maven_${GITHUB_REF_NAME#v}.tar.gz" maven
           find dist -maxdepth 1 -type f -print0 |
-              xargs -0 gh release create "$GITHUB_REF_NAME" --title "$GITHUB_REF_NAME" --notes-file dist/release-notes.md
+              xargs -0 gh release create "$GITHUB_REF_NAME" --title "$GITHUB_REF_NAME" --notes-file dist/RELEASE_NOTES

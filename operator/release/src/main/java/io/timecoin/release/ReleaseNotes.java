@@ -6,7 +6,7 @@ import io.timecoin.cli.CommandException;
 
 /** Extracts the notes of one release from the changelog. */
 final class ReleaseNotes {
-    static final String FILE = "release-notes.md";
+    static final String FILE = "RELEASE_NOTES";
 
     private static final String RELEASE_HEADING = "## ";
 
