@@ -345,7 +345,18 @@ public final class NodeCore implements StateMachine {
         } while (chain.hasUntakenBlocks());
     }
 
-    /** Lets each component act on the new state, and starts the next height if possible. */
+    /**
+     * Lets each component act on the new state, and starts the next height if possible. The order matters:
+     *
+     * <ol>
+     *   <li>Blocks that the event committed go to finality first, so that proposals are checked against a current mempool.
+     *   <li>Consensus gets the proposals and checks that were waiting for payments or certificates, and only then skips an
+     *       absent leader, whose proposal may be among them. Either can commit a block, so finality is updated again.
+     *   <li>A completed recovery hands its locks to finality, which must have seen the blocks. It can also suspend consensus.
+     *   <li>The remaining components follow the new head. The voter set goes first, because it updates the peers and sync.
+     *   <li>The next height starts last, once sync is idle and finality has seen every block.
+     * </ol>
+     */
     private void recheck() {
         processCommitted();
         chainMessages.recheck();

@@ -165,7 +165,7 @@ public final class FakeNode implements NodeQuery {
     }
 
     @Override
-    public MemberSet members() {
+    public MemberSet registered() {
         return new MemberSet(List.of(GOLD, FREE, GUEST));
     }
 

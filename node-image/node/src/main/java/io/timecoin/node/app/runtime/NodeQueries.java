@@ -63,7 +63,7 @@ record NodeQueries(
     }
 
     @Override
-    public MemberSet members() throws InterruptedException {
+    public MemberSet registered() throws InterruptedException {
         return query(core::membership).registered();
     }
 

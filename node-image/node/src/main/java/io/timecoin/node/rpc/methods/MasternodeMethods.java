@@ -49,7 +49,7 @@ record MasternodeMethods(NodeQuery node) {
                 node.collateral().stream()
                         .flatMap(deposit -> node.ledger().find(deposit).stream())
                         .map(Utxo::scriptPubkey);
-        Optional<Member> member = node.members().find(key);
+        Optional<Member> member = node.registered().find(key);
         Member found =
                 member.or(() ->
                                 Stream.concat(inBlocks, inMempool)
@@ -152,7 +152,7 @@ record MasternodeMethods(NodeQuery node) {
     private List<Listed> listed() throws InterruptedException {
         NodeStatus status = node.status();
         Map<String, Member> registered =
-                node.members().members().stream()
+                node.registered().members().stream()
                         .collect(
                                 Collectors.toMap(
                                         member -> member.nodeId().toHex(), member -> member));

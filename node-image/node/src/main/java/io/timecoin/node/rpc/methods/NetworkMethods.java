@@ -91,7 +91,7 @@ record NetworkMethods(NodeQuery node) {
     /** Returns one entry per connection; the reference node lists known masternodes instead. */
     private JsonNode peers() throws InterruptedException {
         NodeStatus status = node.status();
-        List<Member> members = node.members().members();
+        List<Member> members = node.registered().members();
         ArrayNode peers = Json.array();
         status.peers().forEach(peer -> peers.add(peer(status, peer, member(members, peer))));
         return peers;

@@ -36,8 +36,8 @@ public interface NodeQuery {
     /** Returns why pruning or a migration has failed, until a retry succeeds. */
     Optional<String> housekeepingFailure();
 
-    /** Returns the registered masternodes, both voters and standbys. */
-    MemberSet members() throws InterruptedException;
+    /** Returns the registered masternodes, both voters and standbys. Never compute a quorum from this set. */
+    MemberSet registered() throws InterruptedException;
 
     /** Returns the heartbeat statistics of the voters. */
     List<HeartbeatView> heartbeats() throws InterruptedException;
