@@ -17,7 +17,7 @@ import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerSettings;
-import io.timecoin.node.peers.handshake.SpokenHandshake;
+import io.timecoin.node.peers.handshake.DialerMessages;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.ConnectionMessage.Ack;
 import io.timecoin.node.wire.GenesisMessage.GenesisText;
@@ -56,8 +56,8 @@ class GenesisDiscoveryTest {
 
     /** Connects a peer with these capabilities. */
     private List<NodeEffect> connect(List<String> capabilities) {
-        SpokenHandshake peer =
-                new SpokenHandshake(node(2, GENESIS.hash(), capabilities), signatures);
+        DialerMessages peer =
+                new DialerMessages(node(2, GENESIS.hash(), capabilities), signatures);
         Bytes nonce = Bytes.of(new byte[32]);
         step(
                 new PeerEvent.ConnectionOpened(

@@ -65,7 +65,7 @@ class DuplicateConnectionsTest {
         ConnectionId own = actors.answerDial(higher, actors.lowest);
 
         ConnectionId second = higher.accept("10.0.0.1:50000");
-        higher.receive(second, actors.voiceOf(actors.lowest).opening(Actors.peerNonce(second)));
+        higher.receive(second, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(second)));
 
         assertThat(higher.closed(own)).isEmpty();
         assertThat(higher.ready()).containsExactly(own);

@@ -6,7 +6,7 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.peers.api.LocalNode;
-import io.timecoin.node.peers.handshake.SpokenHandshake;
+import io.timecoin.node.peers.handshake.DialerMessages;
 import io.timecoin.node.wire.ConnectionMessage.Ack;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.ConnectionMessage.Pong;
@@ -26,7 +26,7 @@ final class RawPeer implements AutoCloseable {
     private static final MessageCodec CODEC = new MessageCodec();
 
     final Bytes nonce;
-    private final SpokenHandshake handshake;
+    private final DialerMessages handshake;
     private final Socket socket;
     private final BufferedReader reader;
 
@@ -36,7 +36,7 @@ final class RawPeer implements AutoCloseable {
     RawPeer(PeerAddress target, LocalNode self, SignatureVerifier verifier, int nonce)
             throws IOException {
         this.nonce = Bytes.fromHex("%02x".formatted(nonce).repeat(NodeHello.NONCE_LENGTH));
-        this.handshake = new SpokenHandshake(self, verifier);
+        this.handshake = new DialerMessages(self, verifier);
         this.socket = new Socket(target.host(), target.port());
         socket.setSoTimeout((int) TableNode.LIMIT.toMillis());
         this.reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));

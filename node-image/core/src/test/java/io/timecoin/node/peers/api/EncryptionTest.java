@@ -182,7 +182,7 @@ class EncryptionTest {
 
         pair.acceptor.receive(
                 pair.in,
-                actors.voiceOf(actors.lowest)
+                actors.rulesOf(actors.lowest)
                         .proof(
                                 opening.node().orElseThrow().nonce(),
                                 answer.node().orElseThrow(),

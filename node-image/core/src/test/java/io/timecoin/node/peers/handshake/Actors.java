@@ -93,7 +93,7 @@ public final class Actors {
         return new RunningTable(settings, local, keys, members);
     }
 
-    public HandshakeRules voiceOf(LocalNode node) {
+    public HandshakeRules rulesOf(LocalNode node) {
         return new HandshakeRules(node, node::listenAddress, Encryption.OFF, keys);
     }
 
@@ -105,13 +105,13 @@ public final class Actors {
     public ConnectionId dialIn(RunningTable table, LocalNode peer, String from) {
         ConnectionId id = table.accept(from);
         Bytes nonce = peerNonce(id);
-        table.receive(id, voiceOf(peer).opening(nonce));
+        table.receive(id, rulesOf(peer).opening(nonce));
         table.sent(id, Ack.class).stream()
                 .findFirst()
                 .flatMap(Ack::node)
                 .ifPresent(answer ->
                         table.receive(
-                                id, voiceOf(peer).proof(nonce, answer, new LinkState.Plain())));
+                                id, rulesOf(peer).proof(nonce, answer, new LinkState.Plain())));
         return id;
     }
 
@@ -123,7 +123,7 @@ public final class Actors {
     public ConnectionId answerDial(RunningTable table, PeerAddress dialled, LocalNode peer) {
         ConnectionId id = table.connected(dialled);
         NodeHello hello = table.sent(id, Handshake.class).getFirst().node().orElseThrow();
-        table.receive(id, voiceOf(peer).answer(peerNonce(id), hello, new LinkState.Plain()));
+        table.receive(id, rulesOf(peer).answer(peerNonce(id), hello, new LinkState.Plain()));
         return id;
     }
 

@@ -27,13 +27,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The handshake as {@code HandshakeDriver} runs it, for the dialer and the acceptor. */
 class HandshakeTest {
     private final Actors actors = new Actors();
     private final RunningTable acceptor = actors.table(actors.highest);
-    private final RunningTable dialler = actors.table(actors.lowest);
+    private final RunningTable dialer = actors.table(actors.lowest);
 
     @Test
-    void theAcceptorSaysNothingUntilItIsSpokenTo() {
+    void acceptorSendsNothingBeforeTheHandshake() {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
 
         assertThat(acceptor.sent(id)).isEmpty();
@@ -41,24 +42,24 @@ class HandshakeTest {
     }
 
     @Test
-    void theDiallerSendsItsHandshakeAndNothingElse() {
-        ConnectionId id = dialler.connected(Actors.address(actors.highest));
+    void dialerSendsOnlyItsHandshake() {
+        ConnectionId id = dialer.connected(Actors.address(actors.highest));
 
-        assertThat(dialler.sent(id)).singleElement().isInstanceOf(Handshake.class);
-        assertThat(dialler.ready()).isEmpty();
+        assertThat(dialer.sent(id)).singleElement().isInstanceOf(Handshake.class);
+        assertThat(dialer.ready()).isEmpty();
     }
 
     @Test
-    void theAcceptorIsReadyOnlyAfterTheDiallersProof() {
+    void acceptorIsReadyOnlyAfterTheDialersProof() {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
-        acceptor.receive(id, actors.voiceOf(actors.lowest).opening(Actors.peerNonce(id)));
+        acceptor.receive(id, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(id)));
         assertThat(acceptor.sent(id)).singleElement().isInstanceOf(Ack.class);
         assertThat(acceptor.ready()).isEmpty();
 
         NodeHello answer = acceptor.sent(id, Ack.class).getFirst().node().orElseThrow();
         acceptor.receive(
                 id,
-                actors.voiceOf(actors.lowest)
+                actors.rulesOf(actors.lowest)
                         .proof(Actors.peerNonce(id), answer, new LinkState.Plain()));
 
         assertThat(acceptor.ready()).containsExactly(id);
@@ -67,55 +68,55 @@ class HandshakeTest {
     }
 
     @Test
-    void theDiallerProvesItselfBeforeItSendsAnythingElse() {
-        dialler.configure(Actors.configured(actors.highest));
+    void dialerSendsItsProofBeforeAnyOtherMessage() {
+        dialer.configure(Actors.configured(actors.highest));
 
-        ConnectionId id = actors.answerDial(dialler, actors.highest);
+        ConnectionId id = actors.answerDial(dialer, actors.highest);
 
-        assertThat(dialler.ready()).containsExactly(id);
-        assertThat(dialler.sent(id))
+        assertThat(dialer.ready()).containsExactly(id);
+        assertThat(dialer.sent(id))
                 .extracting(Message::name)
                 .containsExactly("Handshake", "Ack", "Ping", "GetPeers");
     }
 
     @Test
-    void aConnectionOfOneNodeToAnotherIsReadyOnBothSides() {
-        dialler.configure(Actors.configured(actors.highest));
-        ConnectionId out = dialler.connected(Actors.address(actors.highest));
+    void handshakeCompletesOnBothSides() {
+        dialer.configure(Actors.configured(actors.highest));
+        ConnectionId out = dialer.connected(Actors.address(actors.highest));
         ConnectionId in = acceptor.accept("10.0.0.1:50000");
 
-        acceptor.receive(in, dialler.sent(out).getFirst());
-        dialler.receive(out, acceptor.sent(in).getFirst());
-        acceptor.receive(in, dialler.sent(out).get(1));
+        acceptor.receive(in, dialer.sent(out).getFirst());
+        dialer.receive(out, acceptor.sent(in).getFirst());
+        acceptor.receive(in, dialer.sent(out).get(1));
 
-        assertThat(dialler.ready()).containsExactly(out);
+        assertThat(dialer.ready()).containsExactly(out);
         assertThat(acceptor.ready()).containsExactly(in);
     }
 
     @Test
-    void anotherMagicIsRefused() {
+    void wrongMagicIsRefused() {
         Handshake handshake = new Handshake(Bytes.utf8("time"), 1, "Testnet", Optional.empty());
 
         assertThat(reasonAfter(handshake)).isEqualTo(CloseReason.WRONG_MAGIC);
     }
 
     @Test
-    void anotherVersionIsRefused() {
+    void wrongProtocolVersionIsRefused() {
         Handshake handshake = new Handshake(Handshake.MAGIC, 2, "Testnet", Optional.empty());
 
         assertThat(reasonAfter(handshake)).isEqualTo(CloseReason.WRONG_VERSION);
     }
 
     @Test
-    void oneOfOursFromAnotherNetworkIsRefused() {
-        Handshake ours = actors.voiceOf(actors.lowest).opening(Bytes.of(new byte[32]));
+    void wrongNetworkIsRefused() {
+        Handshake ours = actors.rulesOf(actors.lowest).opening(Bytes.of(new byte[32]));
         Handshake handshake = new Handshake(ours.magic(), 1, "Mainnet", ours.node());
 
         assertThat(reasonAfter(handshake)).isEqualTo(CloseReason.WRONG_NETWORK);
     }
 
     @Test
-    void oneOfOursWithAnotherGenesisIsRefused() {
+    void wrongGenesisIsRefused() {
         LocalNode stranger =
                 new LocalNode(
                         actors.lowest.signer(),
@@ -127,14 +128,14 @@ class HandshakeTest {
                         List.of(),
                         Optional.empty());
 
-        Handshake handshake = actors.voiceOf(stranger).opening(Bytes.of(new byte[32]));
+        Handshake handshake = actors.rulesOf(stranger).opening(Bytes.of(new byte[32]));
 
         assertThat(reasonAfter(handshake)).isEqualTo(CloseReason.WRONG_GENESIS);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mainnet", "testnet", "Testnet", "Mainnet"})
-    void aReferenceNodeOfAnyNetworkIsAcknowledgedPlainly(String network) {
+    void referenceNodeOfAKnownNetworkGetsAnUnsignedAck(String network) {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
 
         acceptor.receive(id, Actors.referenceHandshake(network));
@@ -145,77 +146,77 @@ class HandshakeTest {
     }
 
     @Test
-    void aReferenceNodeOfAMadeUpNetworkIsRefused() {
+    void referenceNodeOfAnUnknownNetworkIsRefused() {
         assertThat(reasonAfter(Actors.referenceHandshake("othernet")))
                 .isEqualTo(CloseReason.WRONG_NETWORK);
     }
 
     @Test
-    void aConfiguredAddressWithoutAnIdMayBeAReferenceNode() {
+    void peerConfiguredWithoutAnIdMayBeAReferenceNode() {
         PeerAddress address = new PeerAddress("10.0.0.9", 24100);
-        dialler.configure(new ConfiguredPeer(Optional.empty(), address, "old"));
-        ConnectionId id = dialler.connected(address);
+        dialer.configure(new ConfiguredPeer(Optional.empty(), address, "old"));
+        ConnectionId id = dialer.connected(address);
 
-        dialler.receive(id, new GetMasternodes());
-        dialler.receive(id, Actors.plainAck());
+        dialer.receive(id, new GetMasternodes());
+        dialer.receive(id, Actors.plainAck());
 
-        assertThat(dialler.ready()).containsExactly(id);
-        assertThat(dialler.peer(id).orElseThrow().name()).isEqualTo("old");
+        assertThat(dialer.ready()).containsExactly(id);
+        assertThat(dialer.peer(id).orElseThrow().name()).isEqualTo("old");
     }
 
     @Test
-    void aReferenceNodeThatNeverAcknowledgesIsUsedAfterTheTimeout() {
+    void referenceNodeWithoutAnAckIsReadyAfterTheTimeout() {
         PeerAddress address = new PeerAddress("10.0.0.9", 24100);
-        dialler.configure(new ConfiguredPeer(Optional.empty(), address, "old"));
-        ConnectionId id = dialler.connected(address);
+        dialer.configure(new ConfiguredPeer(Optional.empty(), address, "old"));
+        ConnectionId id = dialer.connected(address);
 
-        dialler.pass(Duration.ofSeconds(10));
+        dialer.pass(Duration.ofSeconds(10));
 
-        assertThat(dialler.ready()).containsExactly(id);
+        assertThat(dialer.ready()).containsExactly(id);
     }
 
     @Test
-    void aConfiguredPeerMustProveItsIdentity() {
-        dialler.configure(Actors.configured(actors.highest));
-        ConnectionId id = dialler.connected(Actors.address(actors.highest));
+    void peerConfiguredWithAnIdMustAuthenticate() {
+        dialer.configure(Actors.configured(actors.highest));
+        ConnectionId id = dialer.connected(Actors.address(actors.highest));
 
-        dialler.receive(id, Actors.plainAck());
+        dialer.receive(id, Actors.plainAck());
 
-        assertThat(dialler.closed(id)).contains(CloseReason.WRONG_IDENTITY);
+        assertThat(dialer.closed(id)).contains(CloseReason.WRONG_IDENTITY);
     }
 
     @Test
-    void anotherNodeAtAConfiguredAddressIsRefused() {
-        dialler.configure(Actors.configured(actors.highest));
+    void wrongIdentityAtAConfiguredAddressIsRefused() {
+        dialer.configure(Actors.configured(actors.highest));
 
-        ConnectionId id = actors.answerDial(dialler, Actors.address(actors.highest), actors.middle);
+        ConnectionId id = actors.answerDial(dialer, Actors.address(actors.highest), actors.middle);
 
-        assertThat(dialler.closed(id)).contains(CloseReason.WRONG_IDENTITY);
-        assertThat(dialler.ready()).isEmpty();
+        assertThat(dialer.closed(id)).contains(CloseReason.WRONG_IDENTITY);
+        assertThat(dialer.ready()).isEmpty();
     }
 
     @Test
-    void anIdentityWithoutItsKeyIsRefusedOnBothSides() {
-        dialler.configure(Actors.configured(actors.highest));
+    void impostorIsRefusedInBothDirections() {
+        dialer.configure(Actors.configured(actors.highest));
         LocalNode impostor = impostorOf(actors.highest);
-        ConnectionId out = actors.answerDial(dialler, Actors.address(actors.highest), impostor);
+        ConnectionId out = actors.answerDial(dialer, Actors.address(actors.highest), impostor);
         ConnectionId in = actors.dialIn(acceptor, impostorOf(actors.lowest));
 
-        assertThat(dialler.closed(out)).contains(CloseReason.BAD_SIGNATURE);
+        assertThat(dialer.closed(out)).contains(CloseReason.BAD_SIGNATURE);
         assertThat(acceptor.closed(in)).contains(CloseReason.BAD_SIGNATURE);
         assertThat(acceptor.ready()).isEmpty();
     }
 
     @Test
-    void aProofOfAnotherConnectionIsRefused() {
+    void replayedProofIsRefused() {
         ConnectionId first = actors.dialIn(acceptor, actors.lowest);
         NodeHello firstAnswer = acceptor.sent(first, Ack.class).getFirst().node().orElseThrow();
         Ack recorded =
-                actors.voiceOf(actors.lowest)
+                actors.rulesOf(actors.lowest)
                         .proof(Actors.peerNonce(first), firstAnswer, new LinkState.Plain());
 
         ConnectionId replay = acceptor.accept("10.0.0.66:50000");
-        acceptor.receive(replay, actors.voiceOf(actors.lowest).opening(Actors.peerNonce(first)));
+        acceptor.receive(replay, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(first)));
         acceptor.receive(replay, recorded);
 
         assertThat(acceptor.closed(replay)).contains(CloseReason.BAD_SIGNATURE);
@@ -223,9 +224,9 @@ class HandshakeTest {
     }
 
     @Test
-    void anAnswerThatIsSentBackIsNoProof() {
+    void reflectedAckIsRefused() {
         ConnectionId id = acceptor.accept("10.0.0.66:50000");
-        acceptor.receive(id, actors.voiceOf(actors.lowest).opening(Actors.peerNonce(id)));
+        acceptor.receive(id, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(id)));
 
         acceptor.receive(id, acceptor.sent(id, Ack.class).getFirst());
 
@@ -233,23 +234,23 @@ class HandshakeTest {
     }
 
     @Test
-    void aNodeThatMeetsItselfNeverDialsThatAddressAgain() {
+    void selfConnectionIsClosedAndNeverRedialed() {
         PeerAddress own = new PeerAddress("other-name-of-mine", 24100);
-        dialler.configure(new ConfiguredPeer(Optional.empty(), own, ""));
-        ConnectionId out = dialler.connected(own);
-        ConnectionId in = dialler.accept("10.0.0.1:50000");
+        dialer.configure(new ConfiguredPeer(Optional.empty(), own, ""));
+        ConnectionId out = dialer.connected(own);
+        ConnectionId in = dialer.accept("10.0.0.1:50000");
 
-        dialler.receive(in, dialler.sent(out).getFirst());
-        dialler.forgetEffects();
-        dialler.pass(Duration.ofHours(1));
+        dialer.receive(in, dialer.sent(out).getFirst());
+        dialer.forgetEffects();
+        dialer.pass(Duration.ofHours(1));
 
-        assertThat(dialler.counters().closed()).containsEntry(CloseReason.SELF_CONNECTION, 2L);
-        assertThat(dialler.counters().refused()).isEqualTo(2);
-        assertThat(dialler.dials()).isEmpty();
+        assertThat(dialer.counters().closed()).containsEntry(CloseReason.SELF_CONNECTION, 2L);
+        assertThat(dialer.counters().refused()).isEqualTo(2);
+        assertThat(dialer.dials()).isEmpty();
     }
 
     @Test
-    void aMessageBeforeTheHandshakeClosesTheConnection() {
+    void messageBeforeTheHandshakeClosesTheConnection() {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
 
         acceptor.receive(id, new Ping(1, 2));
@@ -259,9 +260,9 @@ class HandshakeTest {
     }
 
     @Test
-    void aMessageBetweenHandshakeAndProofClosesTheConnection() {
+    void messageBeforeTheProofClosesTheConnection() {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
-        acceptor.receive(id, actors.voiceOf(actors.lowest).opening(Actors.peerNonce(id)));
+        acceptor.receive(id, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(id)));
 
         acceptor.receive(id, new Ping(1, 2));
 
@@ -269,7 +270,7 @@ class HandshakeTest {
     }
 
     @Test
-    void garbageAndLongLinesBeforeTheHandshakeCloseTheConnection() {
+    void malformedOrOversizedLineBeforeTheHandshakeClosesTheConnection() {
         ConnectionId garbage = acceptor.accept("10.0.0.1:50000");
         ConnectionId tooLong = acceptor.accept("10.0.0.1:50001");
 
@@ -281,7 +282,7 @@ class HandshakeTest {
     }
 
     @Test
-    void aSilentPeerIsClosedAfterTenSeconds() {
+    void handshakeTimesOutAfterTenSeconds() {
         ConnectionId id = acceptor.accept("10.0.0.1:50000");
 
         acceptor.pass(Duration.ofMillis(9_999));
@@ -293,18 +294,18 @@ class HandshakeTest {
     }
 
     @Test
-    void aSecondHandshakeIsIgnored() {
+    void secondHandshakeIsIgnored() {
         ConnectionId id = actors.dialIn(acceptor, actors.lowest);
         acceptor.forgetEffects();
 
-        acceptor.receive(id, actors.voiceOf(actors.lowest).opening(Actors.peerNonce(id)));
+        acceptor.receive(id, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(id)));
 
         assertThat(acceptor.all(PeerEffect.class)).isEmpty();
         assertThat(acceptor.ready()).containsExactly(id);
     }
 
     @Test
-    void anythingElseOfAReadyPeerIsDelivered() {
+    void messagesAfterTheHandshakeAreDelivered() {
         ConnectionId id = actors.dialIn(acceptor, actors.lowest);
 
         acceptor.receive(id, new GetMasternodes());
@@ -314,7 +315,7 @@ class HandshakeTest {
     }
 
     @Test
-    void aNameThatIsNotPlainIsNotShown() {
+    void peerNameWithControlCharactersIsDropped() {
         ConnectionId id = actors.dialIn(acceptor, actors.node("evil\nname", 1), "10.0.0.1:5000");
 
         assertThat(acceptor.peer(id).orElseThrow().name()).isEmpty();

@@ -10,14 +10,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PaymentsGateTest extends OnAHealthyNetwork {
+/** When the payments gate passes and fails, and what it reports (rollouts.md, Gates). */
+class PaymentsGateTest extends GateFixture {
 
     private static final String NO_PROBE =
             "payments: no other masternode saw gold-0 approve the probe since its start";
 
     @Test
-    void anImageWithTheProbeMustBeSeenToApproveItByAnotherMasternode() {
-        answer("gold-0", status -> status.withObject("/payments").put("probes", true));
+    void failsUntilAnotherMasternodeSeesTheProbeApproved() {
+        editStatus("gold-0", status -> status.withObject("/payments").put("probes", true));
         saw("gold-0", "gold-0", "lastProbe", now);
         assertFails(NO_PROBE);
 
@@ -25,50 +26,50 @@ class PaymentsGateTest extends OnAHealthyNetwork {
         assertFails(NO_PROBE);
 
         saw("silver-0", "gold-0", "lastProbe", now);
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void itsOwnWordCountsAmongPeersThatReportNoApprovals() {
+    void trustsTheNodesOwnReportIfNoPeerReportsApprovals() {
         List.of("silver-0", "bronze-0", "free-0")
-                .forEach(name -> answer(name, status -> status.remove("payments")));
-        answer("gold-0", status -> status.withObject("/payments").put("probes", true));
+                .forEach(name -> editStatus(name, status -> status.remove("payments")));
+        editStatus("gold-0", status -> status.withObject("/payments").put("probes", true));
         assertFails(NO_PROBE);
 
         saw("gold-0", "gold-0", "lastProbe", now);
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void anImageWithoutTheProbeIsJudgedByTraffic() {
+    void requiresRealApprovalsFromAnImageWithoutTheProbe() {
         saw("silver-0", "silver-0", "lastApproval", now);
         assertFails(
                 "payments: no other masternode saw gold-0 approve any of the recent payments since its start");
 
         saw("silver-0", "gold-0", "lastApproval", now);
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void probesOfOthersAreNoTraffic() {
+    void doesNotCountProbesOfOthersAsPayments() {
         saw("silver-0", "silver-0", "lastProbe", now);
         saw("bronze-0", "silver-0", "lastApproval", now);
 
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void aMasternodeThatSaysItApprovesNothingFailsUnlessTheOthersSaySoToo() {
+    void failsIfTheNodeStopsApprovingUnlessAllDo() {
         refuses("gold-0");
         assertFails("payments: gold-0 is busy");
 
         List.of("silver-0", "bronze-0", "free-0").forEach(this::refuses);
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void theLastWaveIsStillComparedWithTheOthers() {
-        judged = Set.of("gold-0", "silver-0", "bronze-0", "free-0");
+    void comparesTheLastWaveWithTheOtherMasternodes() {
+        checked = Set.of("gold-0", "silver-0", "bronze-0", "free-0");
 
         refuses("gold-0");
 
@@ -77,9 +78,9 @@ class PaymentsGateTest extends OnAHealthyNetwork {
 
     @ParameterizedTest
     @ValueSource(strings = {Payments.ABSTAINS, Payments.BUSY + "its mempool holds 3 payments"})
-    void aMasternodeThatWaitsForBlocksPassesWhileTheQuorumCanSpareIt(String reason) {
+    void toleratesNodesThatWaitForBlocksWhileAQuorumApproves(String reason) {
         refuses("gold-0", reason);
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
 
         refuses("silver-0", reason);
         assertFails("payments: gold-0 " + reason);
@@ -94,7 +95,7 @@ class PaymentsGateTest extends OnAHealthyNetwork {
     }
 
     private void refuses(String name, String reason) {
-        answer(
+        editStatus(
                 name,
                 status ->
                         status.withObject("/payments")

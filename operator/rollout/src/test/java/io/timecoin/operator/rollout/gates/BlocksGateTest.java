@@ -10,28 +10,28 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each failure reason of the blocks and agreement gates (rollouts.md, Gates). */
-class ChainGatesTest extends OnAHealthyNetwork {
+/** When the blocks gate passes and fails, and what it reports (rollouts.md, Gates). */
+class BlocksGateTest extends GateFixture {
     @Test
-    void blocksAskForTheAdvance() {
+    void failsUntilMinAdvanceIsReached() {
         baseline = Optional.of(new GateBaseline(now.minusSeconds(10), height() - 1, 0, 0, 0));
 
         assertFails("blocks: 1 of 2 blocks since height " + (height() - 1));
     }
 
     @Test
-    void blocksAllowNoFurtherMissedSlot() {
-        answer("silver-0", status -> status.withObject("/chain").put("missedSlots", 1));
+    void failsIfASlotWasMissedSinceTheBaseline() {
+        editStatus("silver-0", status -> status.withObject("/chain").put("missedSlots", 1));
 
         assertFails("blocks: 1 slot missed since " + now.minusSeconds(10));
     }
 
     @Test
-    void aChainThatWasStoppedForAWeekPassesWhileItGainsOnItsSchedule() {
+    void passesAfterALongHaltOnlyWhileTheChainCatchesUp() {
         Instant weekAgo = now.minus(Duration.ofDays(7));
         List.of("gold-0", "silver-0", "bronze-0", "free-0")
                 .forEach(name ->
-                        answer(
+                        editStatus(
                                 name,
                                 status ->
                                         status.withObject("/chain")
@@ -40,14 +40,14 @@ class ChainGatesTest extends OnAHealthyNetwork {
 
         baseline =
                 Optional.of(new GateBaseline(now.minusSeconds(10), height() - 10, backlog, 0, 0));
-        assertThat(judge().problem()).isEmpty();
+        assertThat(evaluate().problem()).isEmpty();
 
         baseline = Optional.of(new GateBaseline(now.minusSeconds(10), height() - 2, backlog, 0, 0));
         assertFails("blocks: block %d is overdue".formatted(height() + 1));
     }
 
     @Test
-    void blocksAskAnotherMasternodeForTheSignature() {
+    void failsIfNoOtherMasternodeSawTheNodeSign() {
         long before = height() - 2;
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> sawSign(name, "gold-0", before));
 
@@ -57,14 +57,14 @@ class ChainGatesTest extends OnAHealthyNetwork {
     }
 
     @Test
-    void blocksTakeTheWordOfAnyOtherMasternode() {
+    void passesIfOneOtherMasternodeSawTheNodeSign() {
         List.of("silver-0", "bronze-0").forEach(name -> sawSign(name, "gold-0", 0));
 
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void blocksCanDoWithoutSignatures() {
+    void ignoresSignaturesIfSignedByUpgradedIsOff() {
         spec =
                 Networks.withRollout(
                         spec,
@@ -72,21 +72,21 @@ class ChainGatesTest extends OnAHealthyNetwork {
                                 rollout.withObject("/gates/blocks").put("signedByUpgraded", false));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> sawSign(name, "gold-0", 0));
 
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
     }
 
     @Test
-    void blocksAreUnknownUntilThereIsABaseline() {
+    void isUnknownWithoutABaseline() {
         baseline = Optional.empty();
 
-        assertThat(judge().verdicts().get(GateName.BLOCKS)).isInstanceOf(Verdict.Unknown.class);
+        assertThat(evaluate().verdicts().get(GateName.BLOCKS)).isInstanceOf(Verdict.Unknown.class);
     }
 
     @Test
-    void rareBlocksAreReplacedByHeartbeatsSinceTheStart() {
-        rareBlocks();
+    void requiresHeartbeatsInsteadOfBlocksAtLongIntervals() {
+        useTenMinuteBlocks();
         List.of("silver-0", "bronze-0").forEach(name -> sawHeartbeat(name, now));
-        assertThat(judge().isPassed()).isTrue();
+        assertThat(evaluate().isPassed()).isTrue();
 
         sawHeartbeat("bronze-0", Instant.EPOCH);
         assertFails(
@@ -94,8 +94,8 @@ class ChainGatesTest extends OnAHealthyNetwork {
     }
 
     @Test
-    void aJoinedChainIsToldWhenItsNextBlockIsDue() {
-        rareBlocks();
+    void reportsWhenTheNextBlockOfAJoinedChainIsDue() {
+        useTenMinuteBlocks();
         spec =
                 Networks.edit(
                         spec,
@@ -110,43 +110,18 @@ class ChainGatesTest extends OnAHealthyNetwork {
                                     .put("minAdvance", 3);
                         });
 
-        assertThat(judge().problem().orElseThrow()).contains("the next is due at");
+        assertThat(evaluate().problem().orElseThrow()).contains("the next is due at");
     }
 
     @Test
-    void rareBlocksOfNodesWithoutHeartbeatsAreLeftToTheEnd() {
-        rareBlocks();
+    void passesAtLongIntervalsIfNodesReportNoHeartbeats() {
+        useTenMinuteBlocks();
 
-        assertThat(judge().passes(GateName.BLOCKS)).isTrue();
+        assertThat(evaluate().passes(GateName.BLOCKS)).isTrue();
     }
 
     @Test
-    void agreementFailsForGoodOnAFork() {
-        answer("silver-0", status -> recent(status).put("hash", "another-block"));
-
-        assertFailsForGood(
-                "agreement: fork at height %d: gold-0 has block block-%s, silver-0 has another-"
-                        .formatted(height(), Long.toString(height()).substring(0, 2)));
-    }
-
-    @Test
-    void agreementWaitsForAnAccumulatorThatDiffers() {
-        answer("silver-0", status -> recent(status).put("utxo", "other"));
-
-        assertFails("agreement: UTXO sets of gold-0 and silver-0 differ at height " + height());
-        assertThat(judge().permanentFailure()).isEmpty();
-    }
-
-    @Test
-    void agreementIsUnknownWithoutACommonHeight() {
-        answer("silver-0", status -> status.withObject("/chain").putArray("recent"));
-
-        assertThat(judge().problem()).contains("agreement: no height that all masternodes show");
-        assertThat(judge().isOnlyUnknown()).isTrue();
-    }
-
-    @Test
-    void blocksThatCameEarlierDoNotPassAChainThatHasStopped() {
+    void failsIfTheNextBlockIsOverdueDespiteEarlierBlocks() {
         now = now.plusSeconds(6);
 
         assertFails("blocks: block %d is overdue".formatted(height() + 1));

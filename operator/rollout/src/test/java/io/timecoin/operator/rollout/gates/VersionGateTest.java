@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
-import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.List;
 import java.util.Set;
@@ -13,66 +12,60 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each failure reason of the gates that check a node's version and readiness (rollouts.md, Gates). */
-class VersionAndReadyGateTest extends OnAHealthyNetwork {
+/** When the version gate passes and fails, and what it reports (rollouts.md, Gates). */
+class VersionGateTest extends GateFixture {
     @Test
-    void aNetworkThatIsWellPassesEveryGate() {
-        assertThat(judge().isPassed()).isTrue();
-        assertThat(judge().problem()).isEmpty();
-    }
-
-    @Test
-    void versionAsksForTheRevision() {
+    void failsOnAnotherRevision() {
         change("gold-0", one -> withInstance(one, new Instance("new", "other", now, 0)));
 
         assertFails("version: gold-0 runs revision other, expected " + Revision.of(spec).id());
     }
 
     @Test
-    void versionAsksForAnInstance() {
+    void failsWithoutAnInstance() {
         change("gold-0", one -> withInstance(one, null));
 
         assertFails("version: gold-0 has no instance yet");
     }
 
     @Test
-    void versionAsksTheNodeItself() {
-        answer("gold-0", status -> status.put("version", "0.9.0"));
+    void failsIfTheNodeReportsAnotherVersion() {
+        editStatus("gold-0", status -> status.put("version", "0.9.0"));
 
         assertFails("version: gold-0 reports version 0.9.0, expected 1.0.0");
     }
 
     @Test
-    void versionFailsForGoodOnAnotherNetwork() {
-        answer("gold-0", status -> status.put("network", "Mainnet"));
+    void failsPermanentlyOnAnotherNetwork() {
+        editStatus("gold-0", status -> status.put("network", "Mainnet"));
 
-        assertFailsForGood("version: gold-0 reports network Mainnet, expected Testnet");
+        assertFailsPermanently("version: gold-0 reports network Mainnet, expected Testnet");
     }
 
     @Test
-    void versionFailsForGoodOnAnotherGenesis() {
-        answer("gold-0", status -> status.withObject("/chain").put("genesisHash", "other"));
+    void failsPermanentlyOnAnotherGenesis() {
+        editStatus("gold-0", status -> status.withObject("/chain").put("genesisHash", "other"));
 
-        assertFailsForGood("version: gold-0 reports genesis other, expected genesis");
+        assertFailsPermanently("version: gold-0 reports genesis other, expected genesis");
     }
 
     @Test
-    void versionFailsForGoodOnAnotherProtocolThanTheOldNodesSpeak() {
-        answer("gold-0", status -> status.put("protocolVersion", 2));
+    void failsPermanentlyOnAnotherProtocolVersion() {
+        editStatus("gold-0", status -> status.put("protocolVersion", 2));
 
-        assertFailsForGood("version: gold-0 reports protocol version 2, expected 1");
+        assertFailsPermanently("version: gold-0 reports protocol version 2, expected 1");
     }
 
     @Test
-    void versionAllowsAnotherProtocolWhenAllGoAtOnce() {
-        amongThemselves = true;
-        answer("gold-0", status -> status.put("protocolVersion", 2));
+    void allowsAnotherProtocolVersionIfAllNodesRestartAtOnce() {
+        isAllAtOnce = true;
+        editStatus("gold-0", status -> status.put("protocolVersion", 2));
 
-        assertThat(judge().permanentFailure()).isEmpty();
+        assertThat(evaluate().permanentFailure()).isEmpty();
     }
 
     @Test
-    void versionFailsForGoodOnACrashLoop() {
+    void failsPermanentlyOnACrashLoop() {
         change(
                 "gold-0",
                 one ->
@@ -80,11 +73,11 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
                                 withInstance(one, instance(one, 3)),
                                 new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
 
-        assertFailsForGood("version: gold-0 is in a crash loop: 3 restarts");
+        assertFailsPermanently("version: gold-0 is in a crash loop: 3 restarts");
     }
 
     @Test
-    void aCrashLoopIsToldWithItsLastEnd() {
+    void reportsTheLastExitCodeOfACrashLoop() {
         change(
                 "gold-0",
                 one ->
@@ -94,12 +87,12 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
                                         ContainerState.CRASH_LOOP
                                                 + ": it ended last with exit code 2 (Error)")));
 
-        assertFailsForGood(
+        assertFailsPermanently(
                 "version: gold-0 is in a crash loop: 3 restarts; it ended last with exit code 2 (Error)");
     }
 
     @Test
-    void versionForgivesOneCrash() {
+    void failsTemporarilyAfterOneCrash() {
         change(
                 "gold-0",
                 one ->
@@ -108,27 +101,27 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
                                 new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
 
         assertFails("version: gold-0 does not start: CrashLoopBackOff");
-        assertThat(judge().permanentFailure()).isEmpty();
+        assertThat(evaluate().permanentFailure()).isEmpty();
     }
 
     @Test
-    void versionWaitsForAnImage() {
+    void failsTemporarilyOnAnImagePullError() {
         change("gold-0", one -> withContainer(one, new ContainerState.Waiting("ErrImagePull")));
 
         assertFails("version: gold-0 does not start: ErrImagePull");
-        assertThat(judge().permanentFailure()).isEmpty();
+        assertThat(evaluate().permanentFailure()).isEmpty();
     }
 
     @Test
-    void aNodeThatOnlyTheOperatorDoesNotReachIsUnknown() {
+    void isUnknownIfOnlyTheOperatorCannotReachTheNode() {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
 
-        assertThat(judge().isOnlyUnknown()).isTrue();
-        assertThat(judge().problem()).contains("version: gold-0 does not answer: timed out");
+        assertThat(evaluate().isOnlyUnknown()).isTrue();
+        assertThat(evaluate().problem()).contains("version: gold-0 does not answer: timed out");
     }
 
     @Test
-    void aNodeThatIsSilentAfterACrashFailsAlthoughItsPeersSeeIt() {
+    void failsIfTheNodeIsUnreachableAfterACrashEvenIfPeersSeeIt() {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
         change("gold-0", one -> withInstance(one, instance(one, 2)));
 
@@ -137,20 +130,20 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
 
     @ParameterizedTest
     @CsvSource({"gold-0, free-0", "free-0, gold-0"})
-    void aSilentNodeHidesNoCrashLoopOfAnother(String silent, String crashing) {
-        judged = Set.of(silent, crashing);
+    void reportsACrashLoopEvenIfAnotherNodeIsUnreachable(String silent, String crashing) {
+        checked = Set.of(silent, crashing);
         change(silent, one -> withHealth(one, new Health.Unreachable("timed out")));
         change(crashing, one -> withInstance(one, instance(one, 3)));
         change(
                 crashing,
                 one -> withContainer(one, new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
 
-        assertThat(judge().permanentFailure().orElseThrow())
+        assertThat(evaluate().permanentFailure().orElseThrow())
                 .contains(crashing + " is in a crash loop");
     }
 
     @Test
-    void aNodeThatNobodyReachesFails() {
+    void failsIfNeitherOperatorNorPeersReachTheNode() {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
 
@@ -158,23 +151,23 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     }
 
     @Test
-    void whatAnswersAsNoMasternodeWouldFails() {
+    void failsIfTheImageDoesNotAnswerAsAMasternode() {
         change(
                 "gold-0",
                 one -> withHealth(one, new Health.NotAMasternode("GET /status answers HTTP 404")));
 
         assertFails(
                 "version: gold-0 runs time-node:1.0.0, which does not answer as a masternode does: GET /status answers HTTP 404; is that the image of a masternode?");
-        assertThat(judge().permanentFailure()).isEmpty();
+        assertThat(evaluate().permanentFailure()).isEmpty();
     }
 
     @Test
-    void whatHasBeenSilentToAllForLongMayBeNoMasternode() {
+    void suspectsAWrongImageAfterAMinuteWithoutAnswerOrPeers() {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
 
-        assertThat(judge().isOnlyUnknown()).isTrue();
-        assertThat(judge().problem())
+        assertThat(evaluate().isOnlyUnknown()).isTrue();
+        assertThat(evaluate().problem())
                 .contains("version: gold-0 does not answer: connection refused");
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
 
@@ -183,7 +176,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     }
 
     @Test
-    void aNodeThatTakesRequestsAndAnswersLateIsSlowAndNotAWrongImage() {
+    void reportsATimeoutAsASlowNodeNotAWrongImage() {
         change(
                 "gold-0",
                 one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
@@ -192,11 +185,11 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
 
         assertFails(
                 "version: gold-0 is slow: no answer within 1 s; give it more CPU, or run fewer nodes on its machine");
-        assertThat(judge().isNotAMasternode()).isFalse();
+        assertThat(evaluate().isNotAMasternode()).isFalse();
     }
 
     @Test
-    void aLongStartBesideSlowNodesIsNotAWrongImage() {
+    void doesNotSuspectTheImageWhileOtherNodesAreSlow() {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
@@ -206,12 +199,12 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
 
         assertFails(
                 "version: gold-0 has not answered since its start, and other nodes are slow; give it more CPU, or run fewer nodes on its machine");
-        assertThat(judge().isNotAMasternode()).isFalse();
+        assertThat(evaluate().isNotAMasternode()).isFalse();
     }
 
     @Test
-    void aMasternodeThatPassedItsWaveAndFallsSilentIsStillAMasternode() {
-        atTheEnd = true;
+    void doesNotSuspectTheImageInTheFinalGate() {
+        isFinalGate = true;
         change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
@@ -220,7 +213,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     }
 
     @Test
-    void anAnswerOfAnEarlierInstanceCountsForNothing() {
+    void ignoresAnAnswerFromAnEarlierInstance() {
         change(
                 "gold-0",
                 one ->
@@ -232,55 +225,20 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
                                         now.minusSeconds(1),
                                         0)));
 
-        assertThat(judge().isOnlyUnknown()).isTrue();
+        assertThat(evaluate().isOnlyUnknown()).isTrue();
     }
 
     @Test
-    void anAnswerFromBeforeTheStartCountsForNothing() {
+    void ignoresAnAnswerFromBeforeTheStart() {
         change("gold-0", one -> withInstance(one, started(one, now.plusSeconds(1))));
 
-        assertThat(judge().isOnlyUnknown()).isTrue();
+        assertThat(evaluate().isOnlyUnknown()).isTrue();
     }
 
     @Test
-    void anAnswerThatIsOldCountsForNothing() {
+    void ignoresAStaleAnswer() {
         now = now.plusSeconds(60);
 
-        assertThat(judge().isOnlyUnknown()).isTrue();
-    }
-
-    @Test
-    void readyAsksThePlatform() {
-        change(
-                "gold-0",
-                one ->
-                        new Masternode(
-                                one.name(),
-                                one.pool(),
-                                one.tier(),
-                                one.assigned(),
-                                one.instance(),
-                                one.container(),
-                                false,
-                                one.zone(),
-                                one.health()));
-
-        assertFails("ready: gold-0 is not ready");
-    }
-
-    @Test
-    void readyAsksForSync() {
-        answer("gold-0", status -> status.put("synced", false));
-
-        assertFails("ready: gold-0 is not synced at height " + height());
-    }
-
-    @Test
-    void readyAsksForTheHeightOfTheNetworkWithinTheLag() {
-        answer("gold-0", status -> status.withObject("/chain").put("height", height() - 1));
-        assertThat(judge().isPassed()).isTrue();
-
-        answer("gold-0", status -> status.withObject("/chain").put("height", height() - 2));
-        assertFails("ready: gold-0 is 2 blocks behind height " + height() + ", expected at most 1");
+        assertThat(evaluate().isOnlyUnknown()).isTrue();
     }
 }

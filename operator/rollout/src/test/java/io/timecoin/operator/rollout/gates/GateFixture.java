@@ -27,19 +27,19 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Fixture: a healthy network of four, with ways to alter one masternode's reported state. The gates evaluate gold-0. */
-abstract class OnAHealthyNetwork {
+abstract class GateFixture {
 
     TimeNetworkSpec spec = Networks.spec(Networks.FOUR);
     List<Masternode> masternodes = List.of();
     RegistrationState registration = RegistrationState.NONE;
     Instant now = Instant.EPOCH;
-    boolean atTheEnd;
-    boolean amongThemselves;
-    Set<String> judged = Set.of("gold-0");
+    boolean isFinalGate;
+    boolean isAllAtOnce;
+    Set<String> checked = Set.of("gold-0");
     Optional<GateBaseline> baseline = Optional.empty();
 
     @BeforeEach
-    void aNetworkThatIsWell() {
+    void startHealthyNetwork() {
         Scenario scenario = Scenario.running(spec);
         masternodes = scenario.network.observe().masternodes();
         registration = scenario.network.observe().registrations();
@@ -50,7 +50,7 @@ abstract class OnAHealthyNetwork {
                                 now.minusSeconds(10), scenario.network.height() - 2, 0, 0, 0));
     }
 
-    GateReport judge() {
+    GateReport evaluate() {
         Network network = Network.of(new Observation(masternodes, registration, now), now);
         return Gates.evaluate(
                 new GateContext(
@@ -58,20 +58,20 @@ abstract class OnAHealthyNetwork {
                                 network,
                                 Revision.of(spec),
                                 Set.of("gold-0"),
-                                amongThemselves,
-                                atTheEnd,
+                                isAllAtOnce,
+                                isFinalGate,
                                 baseline,
                                 now)
-                        .widenedTo(judged));
+                        .widenedTo(checked));
     }
 
     void assertFails(String problem) {
-        assertThat(judge().problem()).contains(problem);
-        assertThat(judge().isOnlyUnknown()).isFalse();
+        assertThat(evaluate().problem()).contains(problem);
+        assertThat(evaluate().isOnlyUnknown()).isFalse();
     }
 
-    void assertFailsForGood(String problem) {
-        assertThat(judge().permanentFailure()).contains(problem);
+    void assertFailsPermanently(String problem) {
+        assertThat(evaluate().permanentFailure()).contains(problem);
     }
 
     long height() {
@@ -82,7 +82,7 @@ abstract class OnAHealthyNetwork {
                 .orElse(0);
     }
 
-    void rareBlocks() {
+    void useTenMinuteBlocks() {
         spec = Networks.edit(spec, tree -> tree.withObject("/chain").put("blockInterval", "10m"));
     }
 
@@ -92,7 +92,7 @@ abstract class OnAHealthyNetwork {
         masternodes = next;
     }
 
-    void answer(String name, Consumer<ObjectNode> change) {
+    void editStatus(String name, Consumer<ObjectNode> change) {
         change(
                 name,
                 one -> {
@@ -106,11 +106,11 @@ abstract class OnAHealthyNetwork {
     }
 
     void peer(String name, Consumer<ObjectNode> change) {
-        answer(name, status -> change.accept((ObjectNode) status.withArray("peers").get(0)));
+        editStatus(name, status -> change.accept((ObjectNode) status.withArray("peers").get(0)));
     }
 
     void disconnect(String name, String other) {
-        answer(
+        editStatus(
                 name,
                 status ->
                         status.withArray("peers")
@@ -126,7 +126,7 @@ abstract class OnAHealthyNetwork {
     }
 
     void member(String name, String other, Consumer<ObjectNode> change) {
-        answer(
+        editStatus(
                 name,
                 status ->
                         status.withObject("/consensus")

@@ -9,11 +9,11 @@ import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import io.timecoin.node.wire.NodeHello;
 
 /** The dialer's messages of a plaintext handshake, for tests that write to sockets directly. */
-public final class SpokenHandshake {
+public final class DialerMessages {
     private final HandshakeRules rules;
 
-    public SpokenHandshake(LocalNode speaker, SignatureVerifier verifier) {
-        this.rules = new HandshakeRules(speaker, speaker::listenAddress, Encryption.OFF, verifier);
+    public DialerMessages(LocalNode dialer, SignatureVerifier verifier) {
+        this.rules = new HandshakeRules(dialer, dialer::listenAddress, Encryption.OFF, verifier);
     }
 
     /** The first line. */
