@@ -1474,14 +1474,11 @@ spec:
                         type: string
                     type: object
                   tls:
-                    description: 'For rpc, on a cluster only: the port also serves
-                      TLS, and accepts client tokens only over TLS. Needs nodes of
-                      1.1.0 or newer.'
+                    description: 'Always refused: peers encrypt their connections
+                      with their own keys. For clients, set rpc.tls.'
                     properties:
                       secretName:
-                        description: Secret with tls.crt and tls.key, in the namespace
-                          of the network. Another name starts a rollout; a renewed
-                          certificate is loaded without a restart.
+                        description: Always refused; see rpc.tls.secretName.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -2086,7 +2083,8 @@ spec:
                       Standbys are in seats.
                     type: integer
                   missedSlots:
-                    description: Number of missed slots, as reported by the nodes.
+                    description: Number of missed slots, as reported by most nodes.
+                      It never falls.
                     type: integer
                   outdated:
                     description: Number of masternodes that run an older version than
@@ -2364,6 +2362,9 @@ spec:
                   are listed.
                 items:
                   properties:
+                    commit:
+                      description: Commit of the build that the node reports.
+                      type: string
                     handshakes:
                       description: Completed of started handshakes, such as 3/3.
                       type: string
@@ -2400,6 +2401,10 @@ spec:
                       - NotReady
                       - Ready
                       - Syncing
+                      type: string
+                    template:
+                      description: Hash of the image and settings assigned to it.
+                        A change restarts it only if it changes this hash.
                       type: string
                     tier:
                       description: Tier of the masternode.
@@ -2513,6 +2518,11 @@ spec:
               rollout:
                 description: The rollout in progress, or the last one.
                 properties:
+                  abortedAt:
+                    description: When the annotation time-coin.io/abort ended the
+                      rollout.
+                    format: date-time
+                    type: string
                   baseline:
                     description: Baseline for the gates, taken once the wave is ready.
                     properties:
@@ -2536,6 +2546,12 @@ spec:
                     required:
                     - at
                     type: object
+                  changes:
+                    description: Fields of the spec that differ from the stable revision;
+                      at most 20.
+                    items:
+                      type: string
+                    type: array
                   completedAt:
                     description: When the rollout ended.
                     format: date-time
@@ -2607,6 +2623,10 @@ spec:
                   missedSlots:
                     description: Slots missed since the rollout began.
                     type: integer
+                  onHaltedChain:
+                    description: Whether the chain had halted when the first wave
+                      was planned.
+                    type: boolean
                   passes:
                     description: Number of consecutive gate samples that passed.
                     type: integer
@@ -2614,12 +2634,44 @@ spec:
                     description: When the rollout was paused.
                     format: date-time
                     type: string
+                  preflight:
+                    description: The check of the image and settings before the first
+                      wave.
+                    properties:
+                      message:
+                        description: Why it failed or was skipped.
+                        type: string
+                      pools:
+                        description: Pools whose settings are checked.
+                        items:
+                          type: string
+                        type: array
+                      since:
+                        description: When the preflight began.
+                        format: date-time
+                        type: string
+                      step:
+                        description: State of the preflight.
+                        enum:
+                        - Failed
+                        - Passed
+                        - Running
+                        - Skipped
+                        type: string
+                    required:
+                    - since
+                    - step
+                    type: object
                   revision:
                     description: Revision being rolled out.
                     type: string
                   sampledAt:
                     description: Time of the last sample that counted.
                     format: date-time
+                    type: string
+                  staleAbort:
+                    description: Value of the annotation time-coin.io/abort that was
+                      handled, or that predates this rollout. It has no further effect.
                     type: string
                   stalePromotion:
                     description: Value that the annotation time-coin.io/promote had
@@ -2705,6 +2757,12 @@ spec:
               stable:
                 description: The revision that a rollback returns to.
                 properties:
+                  fields:
+                    additionalProperties:
+                      type: string
+                    description: Hash of each field of the revision, by path. A rollout
+                      compares the spec with these to name what changed.
+                    type: object
                   image:
                     description: Image of the revision.
                     type: string

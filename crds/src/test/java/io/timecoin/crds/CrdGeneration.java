@@ -84,6 +84,16 @@ final class CrdGeneration {
             // fields.
             ((ObjectNode) requireNonNull(spec.getProperties().get("rollout")).getDefault())
                     .remove(List.of("soak", "promotion"));
+            // p2p shares its record with rpc, and a released field cannot be removed.
+            JSONSchemaProps p2p = requireNonNull(spec.getProperties().get("p2p"));
+            describe(
+                    p2p,
+                    "tls",
+                    "Always refused: peers encrypt their connections with their own keys. For clients, set rpc.tls.");
+            describe(
+                    requireNonNull(p2p.getProperties().get("tls")),
+                    "secretName",
+                    "Always refused; see rpc.tls.secretName.");
             JSONSchemaProps pools = requireNonNull(spec.getProperties().get("masternodes"));
             mergeByName(pools);
             Map<String, JSONSchemaProps> pool = pools.getItems().getSchema().getProperties();

@@ -11,6 +11,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.plan.Planner;
+import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class PlannerBench {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
             long start = System.nanoTime();
-            int waves = Planner.plan(network, "next", limits).size();
+            int waves = Planner.plan(network, RolloutScope.of("next"), limits).size();
             millis.add((System.nanoTime() - start) / NANOS_PER_MILLI);
             if (waves < 2) {
                 throw new IllegalStateException("live masternodes are not upgraded all at once");

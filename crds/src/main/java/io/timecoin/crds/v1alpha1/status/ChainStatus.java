@@ -23,7 +23,8 @@ public record ChainStatus(
         @JsonPropertyDescription("Number of votes that a block needs.") int quorum,
         @JsonPropertyDescription("When the quorum was lost.") @SchemaFrom(type = String.class)
                 @Nullable Instant quorumLostSince,
-        @JsonPropertyDescription("Number of missed slots, as reported by the nodes.")
+        @JsonPropertyDescription(
+                        "Number of missed slots, as reported by most nodes. It never falls.")
                 long missedSlots,
         @JsonPropertyDescription("Join string of the chain.") @Nullable String join,
         @JsonPropertyDescription("Number of live voters, of all owners.") int live,

@@ -26,11 +26,47 @@ public record MemberStatus(
         @JsonPropertyDescription("Last height that another masternode saw it sign; 0 for none.")
                 long lastSigned,
         @JsonPropertyDescription("What it is doing; absent while it does not answer.")
-                @Nullable MemberState state) {
+                @Nullable MemberState state,
+        @JsonPropertyDescription("Commit of the build that the node reports.")
+                @Nullable String commit,
+        @JsonPropertyDescription(
+                        "Hash of the image and settings assigned to it. A change restarts it only if it changes this hash.")
+                @Nullable String template) {
 
     public MemberStatus {
         requireNonNull(pod, "status.members.pod");
         requireNonNull(pool, "status.members.pool");
+    }
+
+    /** Creates a status without a commit or template. */
+    public MemberStatus(
+            String pod,
+            String pool,
+            @Nullable Tier tier,
+            @Nullable String nodeId,
+            @Nullable String version,
+            @Nullable String revision,
+            boolean ready,
+            long height,
+            int peers,
+            @Nullable String handshakes,
+            long lastSigned,
+            @Nullable MemberState state) {
+        this(
+                pod,
+                pool,
+                tier,
+                nodeId,
+                version,
+                revision,
+                ready,
+                height,
+                peers,
+                handshakes,
+                lastSigned,
+                state,
+                null,
+                null);
     }
 
     /** Creates a status without a state. */

@@ -60,7 +60,20 @@ public record RolloutStatus(
                 @Nullable HoldStatus hold,
         @JsonPropertyDescription(
                         "Value that the annotation time-coin.io/promote had before this rollout began. It does not promote this rollout.")
-                @Nullable String stalePromotion) {
+                @Nullable String stalePromotion,
+        @JsonPropertyDescription(
+                        "Fields of the spec that differ from the stable revision; at most 20.")
+                List<String> changes,
+        @JsonPropertyDescription("The check of the image and settings before the first wave.")
+                @Nullable PreflightStatus preflight,
+        @JsonPropertyDescription("Whether the chain had halted when the first wave was planned.")
+                boolean onHaltedChain,
+        @JsonPropertyDescription("When the annotation time-coin.io/abort ended the rollout.")
+                @SchemaFrom(type = String.class)
+                @Nullable Instant abortedAt,
+        @JsonPropertyDescription(
+                        "Value of the annotation time-coin.io/abort that was handled, or that predates this rollout. It has no further effect.")
+                @Nullable String staleAbort) {
 
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
@@ -70,6 +83,67 @@ public record RolloutStatus(
         upgrading = upgrading == null ? List.of() : List.copyOf(upgrading);
         excused = excused == null ? List.of() : List.copyOf(excused);
         gates = gates == null ? List.of() : List.copyOf(gates);
+        changes = changes == null ? List.of() : List.copyOf(changes);
+    }
+
+    /** A rollout without changes, a preflight or an abort. */
+    public RolloutStatus(
+            String revision,
+            String image,
+            @Nullable String from,
+            @Nullable RolloutStrategy strategy,
+            RolloutStep step,
+            int wave,
+            int waves,
+            List<String> upgrading,
+            List<String> excused,
+            @Nullable String waitingFor,
+            int passes,
+            @Nullable Instant sampledAt,
+            @Nullable GateBaseline baseline,
+            long missedSlots,
+            @Nullable String failure,
+            Instant startedAt,
+            @Nullable Instant waveStartedAt,
+            @Nullable Instant deadlineAt,
+            @Nullable Instant pausedAt,
+            @Nullable Instant completedAt,
+            @Nullable Instant finalizedAt,
+            @Nullable String summary,
+            List<GateStatus> gates,
+            @Nullable HoldStatus hold,
+            @Nullable String stalePromotion) {
+        this(
+                revision,
+                image,
+                from,
+                strategy,
+                step,
+                wave,
+                waves,
+                upgrading,
+                excused,
+                waitingFor,
+                passes,
+                sampledAt,
+                baseline,
+                missedSlots,
+                failure,
+                startedAt,
+                waveStartedAt,
+                deadlineAt,
+                pausedAt,
+                completedAt,
+                finalizedAt,
+                summary,
+                gates,
+                hold,
+                stalePromotion,
+                List.of(),
+                null,
+                false,
+                null,
+                null);
     }
 
     /** A rollout without gate results or a hold. */
@@ -153,7 +227,12 @@ public record RolloutStatus(
                 .summary(summary)
                 .gates(gates)
                 .hold(hold)
-                .stalePromotion(stalePromotion);
+                .stalePromotion(stalePromotion)
+                .changes(changes)
+                .preflight(preflight)
+                .onHaltedChain(onHaltedChain)
+                .abortedAt(abortedAt)
+                .staleAbort(staleAbort);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -183,6 +262,11 @@ public record RolloutStatus(
         private List<GateStatus> gates = List.of();
         private @Nullable HoldStatus hold;
         private @Nullable String stalePromotion;
+        private List<String> changes = List.of();
+        private @Nullable PreflightStatus preflight;
+        private boolean onHaltedChain;
+        private @Nullable Instant abortedAt;
+        private @Nullable String staleAbort;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -301,6 +385,31 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder changes(List<String> changes) {
+            this.changes = changes;
+            return this;
+        }
+
+        public Builder preflight(@Nullable PreflightStatus preflight) {
+            this.preflight = preflight;
+            return this;
+        }
+
+        public Builder onHaltedChain(boolean onHaltedChain) {
+            this.onHaltedChain = onHaltedChain;
+            return this;
+        }
+
+        public Builder abortedAt(@Nullable Instant abortedAt) {
+            this.abortedAt = abortedAt;
+            return this;
+        }
+
+        public Builder staleAbort(@Nullable String staleAbort) {
+            this.staleAbort = staleAbort;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -327,7 +436,12 @@ public record RolloutStatus(
                     summary,
                     gates,
                     hold,
-                    stalePromotion);
+                    stalePromotion,
+                    changes,
+                    preflight,
+                    onHaltedChain,
+                    abortedAt,
+                    staleAbort);
         }
     }
 }

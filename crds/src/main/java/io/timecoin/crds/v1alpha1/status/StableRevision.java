@@ -5,15 +5,27 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The revision that a rollback returns to: the last whose rollout completed. */
 @ApiBlock
 public record StableRevision(
         @JsonPropertyDescription("Hash of the revision.") @Required String revision,
-        @JsonPropertyDescription("Image of the revision.") @Required String image) {
+        @JsonPropertyDescription("Image of the revision.") @Required String image,
+        @JsonPropertyDescription(
+                        "Hash of each field of the revision, by path. A rollout compares the spec with these to name what changed.")
+                Map<String, String> fields) {
 
     public StableRevision {
         requireNonNull(revision, "status.stable.revision");
         requireNonNull(image, "status.stable.image");
+        fields = fields == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(fields));
+    }
+
+    /** Creates a revision whose fields are unknown. */
+    public StableRevision(String revision, String image) {
+        this(revision, image, Map.of());
     }
 }

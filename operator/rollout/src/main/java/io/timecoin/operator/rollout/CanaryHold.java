@@ -2,26 +2,25 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.Promotion;
 import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.HoldStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
-import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.plan.Canaries;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -76,53 +75,31 @@ final class CanaryHold {
                                         .filter(_ -> spec.promotion() == Promotion.MANUAL));
     }
 
-    /** Whether a rollout to the desired revision holds at its canaries, if it uses this strategy. */
-    static boolean applies(ReconcileContext context, RolloutStrategy strategy) {
-        RolloutSpec spec = context.input().spec().rollout();
-        boolean isWanted =
-                spec.promotion() == Promotion.MANUAL || spec.soak().duration().isPositive();
-        return isWanted
-                && spec.canary() > 0
-                && strategy != RolloutStrategy.ALL_AT_ONCE
-                && context.stable().filter(stable -> !isRevert(context, stable)).isPresent();
-    }
-
-    /** Whether the spec asks for the stable revision, or for an image that ran before it. */
-    private static boolean isRevert(ReconcileContext context, Revision stable) {
-        Revision desired = context.input().desired();
-        List<String> images =
-                context.history().reversed().stream()
-                        .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE)
-                        .map(RolloutRecord::image)
-                        .toList();
-        int first = images.indexOf(desired.image());
-        return desired.id().equals(stable.id())
-                || (first >= 0 && first < images.indexOf(stable.image()));
-    }
-
-    private static boolean isDue(ReconcileContext context) {
-        if (context.isRollback()
-                || context.current().hold() != null
-                || !applies(context, context.limits().strategy())) {
+    /** Whether the canaries are upgraded, and the hold has yet to begin. */
+    static boolean isDue(ReconcileContext context) {
+        if (context.current().hold() != null || !Promotions.isAwaited(context)) {
             return false;
         }
-        Canaries canaries = Canaries.of(context.network(), context.target().id());
+        Canaries canaries = Canaries.of(context.network(), Scopes.current(context));
         return canaries.missing(context.limits().canary()) == 0 && !canaries.upgraded().isEmpty();
     }
 
+    /** Names the nodes that the gates check during the hold. */
+    static List<String> canaries(ReconcileContext context) {
+        return Canaries.tested(context.network(), Scopes.current(context)).stream()
+                .map(Masternode::name)
+                .toList();
+    }
+
     private static Transition begin(ReconcileContext context) {
-        String target = context.target().id();
-        List<String> canaries =
-                context.network().masternodes(one -> Canaries.wasRestartedFor(one, target)).stream()
-                        .map(Masternode::name)
-                        .toList();
+        List<String> canaries = canaries(context);
         context.change(next ->
                 next.hold(withSoak(context, context.now())).upgrading(canaries).deadlineAt(null));
         context.emit(
                 EventReason.ROLLOUT_HELD,
                 "%s runs on %s, and waits for %s"
                         .formatted(
-                                context.current().image(),
+                                RolloutText.change(context.current()),
                                 MessageText.abbreviate(canaries),
                                 describeWait(context)));
         return context.waitFor(describeWait(context));
@@ -147,7 +124,7 @@ final class CanaryHold {
         RolloutStatus rollout = context.current();
         return reason(context).equals(Optional.of(WaitReason.SOAKING))
                 ? "the end of rollout.soak at " + Promotions.hold(rollout).orElseThrow().soakUntil()
-                : "promotion: timenet promote, or the annotation %s: %s"
+                : "timenet promote, or the annotation %s: %s"
                         .formatted(Promotions.ANNOTATION, Promotions.valueFor(rollout));
     }
 
@@ -159,12 +136,20 @@ final class CanaryHold {
                                 next -> next.hold(withSoak(context, hold.since().plus(paused)))));
     }
 
-    /** Clears the stale promotion once the annotation from before the rollout has been removed or changed. */
-    static void clearStalePromotion(ReconcileContext context) {
-        String stale = context.current().stalePromotion();
-        if (stale != null
-                && !stale.equals(context.input().annotations().get(Promotions.ANNOTATION))) {
-            context.change(next -> next.stalePromotion(null));
+    /** Reports a value of the annotation that names another revision, once, and forgets a value that is gone. */
+    static void checkAnnotation(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        String value = context.input().annotations().get(Promotions.ANNOTATION);
+        if (Objects.equals(value, rollout.stalePromotion())) {
+            return;
+        }
+        boolean isWrong = value != null && !Promotions.names(rollout, value);
+        context.change(next -> next.stalePromotion(isWrong ? value : null));
+        if (isWrong) {
+            context.emit(
+                    EventReason.PROMOTION_IGNORED,
+                    "%s: %s is ignored: the revision of the rollout is %s"
+                            .formatted(Promotions.ANNOTATION, value, rollout.revision()));
         }
     }
 }

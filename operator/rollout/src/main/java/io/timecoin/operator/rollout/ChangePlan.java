@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param restarted running masternodes that are replaced
  * @param removed masternodes that leave and are stopped permanently
  * @param stopped running masternodes that are hibernated
- * @param waves the waves in order; they run before any masternode joins or leaves
+ * @param waves the waves in order; see {@link #scalesFirst}
  * @param steps the scaling steps in order
  * @param estimate the total duration; empty if there is nothing to do
  * @param held messages about what blocks the change, usually until a user acts
@@ -75,6 +75,13 @@ public record ChangePlan(
      * @param measured whether it is based on the last completed rollout rather than on the gate settings
      */
     public record Estimate(Duration time, boolean measured) {}
+
+    /** Whether the scaling steps come before the waves, as they do when a masternode is dropped. */
+    public boolean scalesFirst() {
+        return steps.stream()
+                .anyMatch(one ->
+                        one.step() == ScalingStep.LEAVING && removed.contains(one.masternode()));
+    }
 
     /** Whether any change is pending, including a blocked one. */
     public boolean hasChanges() {

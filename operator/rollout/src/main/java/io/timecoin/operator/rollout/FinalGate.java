@@ -8,6 +8,7 @@ import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.time.Duration;
@@ -56,22 +57,28 @@ final class FinalGate {
         NavigableSet<String> judged = new TreeSet<>();
         context.network().masternodes().stream().map(Masternode::name).forEach(judged::add);
         context.current().excused().forEach(judged::remove);
-        excludeHibernated(context, judged);
+        retainGated(context, judged);
         return judged;
     }
 
-    static void excludeHibernated(ReconcileContext context, Set<String> names) {
-        context.network().masternodes(Masternode::hibernated).stream()
+    static void retainGated(ReconcileContext context, Set<String> names) {
+        context
+                .network()
+                .masternodes(Scopes.gated(context, context.target().id()).negate())
+                .stream()
                 .map(Masternode::name)
                 .forEach(names::remove);
     }
 
     static Transition evaluate(ReconcileContext context) {
-        String target = context.target().id();
         if (ProgressDeadline.hasLostQuorum(context)) {
             return new Transition.Fail(QuorumBudget.describe(context.network()));
         }
-        if (!context.network().masternodes(one -> !one.isAssigned(target)).isEmpty()) {
+        Optional<Transition> fault = RevisionFaults.find(context);
+        if (fault.isPresent()) {
+            return fault.get();
+        }
+        if (!Scopes.current(context).outdated(context.network()).isEmpty()) {
             RolloutStep step =
                     context.isRollback() ? RolloutStep.ROLLING_BACK : RolloutStep.UPGRADING;
             context.change(next -> next.step(step).deadlineAt(null));
@@ -89,13 +96,15 @@ final class FinalGate {
             return new Transition.Succeed();
         }
         context.change(next -> next.deadlineAt(null));
-        return context.waitFor("masternodes down: " + missing.get(), WaitReason.MASTERNODES_DOWN);
+        return context.waitFor(
+                "masternodes down: " + missing.get() + QuorumBudget.ADVICE,
+                WaitReason.MASTERNODES_DOWN);
     }
 
     /** Returns the first problem of the excused masternodes; empty once all are back. */
     private static Optional<String> excusedProblem(ReconcileContext context) {
         TreeSet<String> excused = new TreeSet<>(context.current().excused());
-        excludeHibernated(context, excused);
+        retainGated(context, excused);
         return Gates.evaluate(
                         ProgressDeadline.gateContext(context, excused, true).withoutBaseline(),
                         EnumSet.of(GateName.VERSION, GateName.READY, GateName.HANDSHAKES))

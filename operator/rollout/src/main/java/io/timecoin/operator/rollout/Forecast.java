@@ -13,14 +13,20 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.network.Roster;
+import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
 import io.timecoin.operator.rollout.reconcile.Departures;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.Removals;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,6 +101,7 @@ public final class Forecast {
                 remaining.waves().stream()
                         .flatMap(List::stream)
                         .flatMap(name -> context.network().find(name).stream())
+                        .filter(this::isYetToRestart)
                         .toList();
         List<Masternode> touched =
                 Stream.concat(
@@ -117,8 +124,12 @@ public final class Forecast {
                                 .distinct()
                                 .filter(isNew.negate())),
                 names(
-                        replaced.stream()
-                                .filter(isNew.or(one -> !resumes && isDown.test(one)).negate())),
+                        Stream.concat(
+                                replaced.stream()
+                                        .filter(
+                                                isNew.or(one -> !resumes && isDown.test(one))
+                                                        .negate()),
+                                restartedReplacements())),
                 names(stepsOf(ScalingStep.REMOVING).map(Scaling.PendingStep::masternode)),
                 names(
                         context
@@ -132,6 +143,31 @@ public final class Forecast {
                 estimate(),
                 blockers(),
                 irreversibleEffects());
+    }
+
+    /** The current wave lists its masternodes until its gates pass, also those that have restarted or were dropped. */
+    private boolean isYetToRestart(Masternode masternode) {
+        String desired = context.input().desired().id();
+        if (context.active().filter(rollout -> rollout.revision().equals(desired)).isEmpty()) {
+            return true;
+        }
+        RolloutScope scope = Scopes.current(context);
+        boolean isDone = masternode.isAssigned(scope.target()) && masternode.runs(scope.target());
+        return !isDone && !scope.skipped().contains(masternode.name());
+    }
+
+    /** Replacements join ahead of the waves, on the stable revision, and so are restarted if their pool changes. */
+    private Stream<Masternode> restartedReplacements() {
+        RevisionFields stable = context.stableFields();
+        if (RemovalOrder.droppedVoters(context).isEmpty()
+                || !(context.active().isPresent() || context.isRolloutDue())) {
+            return Stream.empty();
+        }
+        RevisionFields desired = RevisionFields.of(context.input().spec());
+        return Removals.replacements(context.input()).stream()
+                .filter(one -> stable.hasPool(one.pool()))
+                .filter(one ->
+                        !stable.templateOf(one.pool()).equals(desired.templateOf(one.pool())));
     }
 
     /** Returns the hibernated masternodes that are about to resume. */
@@ -154,15 +190,23 @@ public final class Forecast {
 
     /** Only the first wave accounts for masternodes that are down; later waves assume that all are back. */
     private List<ChangePlan.Wave> waves() {
-        Quorum quorum = context.network().quorum();
+        boolean removesFirst = !RemovalOrder.droppedVoters(context).isEmpty();
+        Quorum quorum =
+                removesFirst && !scaling.isEmpty()
+                        ? scaling.getLast().after().quorum()
+                        : context.network().quorum();
         int now =
-                resumes
+                resumes || removesFirst
                         ? quorum.faultTolerance()
                         : Math.max(0, context.network().live() - quorum.votes());
         List<ChangePlan.Wave> waves = new ArrayList<>();
         for (List<String> wave : remaining.waves()) {
             waves.add(new ChangePlan.Wave(wave, waves.isEmpty() ? now : quorum.faultTolerance()));
         }
+        restartedReplacements()
+                .forEach(one ->
+                        waves.add(
+                                new ChangePlan.Wave(List.of(one.name()), quorum.faultTolerance())));
         return waves;
     }
 
@@ -199,7 +243,7 @@ public final class Forecast {
                         .isPresent();
         return !remaining.waves().isEmpty()
                 && !isPast
-                && CanaryHold.applies(context, remaining.strategy());
+                && Promotions.isRequired(context, remaining.strategy());
     }
 
     /** Returns the mean wave duration of the last completed rollout, including a share of its final gate. */
@@ -261,7 +305,10 @@ public final class Forecast {
         if (context.failedRevision().filter(context.input().desired().id()::equals).isPresent()) {
             held.add(
                     "%s failed on this network and is not retried: change the spec, or set rollout.restartAt"
-                            .formatted(context.input().desired().image()));
+                            .formatted(
+                                    context.rollout()
+                                            .map(RolloutText::change)
+                                            .orElse(context.input().desired().image())));
         }
         ReconcileInput end = scaling.isEmpty() ? context.input() : scaling.getLast().after();
         Roster left = end.roster();

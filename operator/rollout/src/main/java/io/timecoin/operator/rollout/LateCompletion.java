@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import java.util.Optional;
 import java.util.Set;
@@ -43,8 +44,8 @@ final class LateCompletion {
     }
 
     private static boolean isHealthy(ReconcileContext context, Revision target) {
-        Set<String> awake =
-                context.network().masternodes(one -> !one.hibernated()).stream()
+        Set<String> gated =
+                context.network().masternodes(Scopes.gated(context, target.id())).stream()
                         .map(Masternode::name)
                         .collect(Collectors.toSet());
         GateContext gateContext =
@@ -52,12 +53,15 @@ final class LateCompletion {
                         context.input().spec(),
                         context.network(),
                         target,
-                        awake,
+                        gated,
                         true,
                         true,
                         Optional.empty(),
                         context.now());
-        return context.network().masternodes(one -> !one.isAssigned(target.id())).isEmpty()
+        return context.network()
+                        .masternodes(
+                                one -> gated.contains(one.name()) && !one.isAssigned(target.id()))
+                        .isEmpty()
                 && Gates.evaluate(gateContext.withBackdatedBaseline()).isPassed();
     }
 }

@@ -48,7 +48,10 @@ final class MaintenanceWindow {
 
     private static boolean restartsLiveNode(ReconcileContext context, String target) {
         return !context.network()
-                .masternodes(one -> !one.isAssigned(target) && context.network().isLive(one))
+                .masternodes(one ->
+                        !one.isAssigned(target)
+                                && !context.isDropped(one)
+                                && context.network().isLive(one))
                 .isEmpty();
     }
 

@@ -1,9 +1,14 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.plan.Planner;
+import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.plan.WaveLimits;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,8 +31,8 @@ record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
             return new RemainingWaves(
                     context.limits().strategy(),
                     remaining(
-                            context.current().upgrading(),
-                            plan(context, context.target().id(), context.limits(), resumes)));
+                            currentWave(context),
+                            plan(context, Scopes.current(context), context.limits(), resumes)));
         }
         RolloutStrategy strategy =
                 resumes
@@ -37,15 +42,28 @@ record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
             return new RemainingWaves(strategy, List.of());
         }
         WaveLimits limits = WaveLimits.of(context.input().spec().rollout(), strategy);
+        List<String> down =
+                resumes
+                        ? List.of()
+                        : context.network().masternodes(context.network()::isDown).stream()
+                                .map(Masternode::name)
+                                .toList();
+        RolloutScope scope = Scopes.of(context, desired, strategy, down);
         return new RemainingWaves(
-                strategy, remaining(List.of(), plan(context, desired, limits, resumes)));
+                strategy, remaining(List.of(), plan(context, scope, limits, resumes)));
+    }
+
+    /** The canaries of a hold have passed their wave. */
+    private static List<String> currentWave(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        return Promotions.hold(rollout).isPresent() ? List.of() : rollout.upgrading();
     }
 
     private static List<List<String>> plan(
-            ReconcileContext context, String target, WaveLimits limits, boolean resumes) {
+            ReconcileContext context, RolloutScope scope, WaveLimits limits, boolean resumes) {
         return resumes
-                ? Planner.planOnceLive(context.network(), target, limits)
-                : Planner.plan(context.network(), target, limits);
+                ? Planner.planOnceLive(context.network(), scope, limits)
+                : Planner.plan(context.network(), scope, limits);
     }
 
     /** Returns the current wave, followed by the planned ones. */

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /** Chooses the delay before the next reconcile: one gate interval, or less if a wave can progress sooner. */
 final class RequeuePolicy {
-    /** Polls per gate interval while a wave waits for a block that is being decided. */
-    private static final int POLLS_FOR_BLOCK = 5;
+    /** Polls per gate interval while a rollout waits for its preflight, or for a block that is being decided. */
+    private static final int QUICK_POLLS = 5;
 
     /** Polls per gate interval during a restart. The gates measure from the first poll that finds the wave ready. */
     private static final int POLLS_FOR_RESTART = 2;
@@ -29,11 +29,14 @@ final class RequeuePolicy {
     }
 
     private static Optional<Duration> untilDue(ReconcileContext context, Duration interval) {
+        if (Preflight.running(context.input().previous()).isPresent()) {
+            return Optional.of(interval.dividedBy(QUICK_POLLS));
+        }
         if (waitsForBlock(context)) {
             Duration untilSlot = QuorumBudget.untilNextBlock(context).orElseThrow();
             return Optional.of(
                     (untilSlot.isPositive() ? untilSlot : Duration.ZERO)
-                            .plus(interval.dividedBy(POLLS_FOR_BLOCK)));
+                            .plus(interval.dividedBy(QUICK_POLLS)));
         }
         Optional<GateBaseline> baseline = context.active().map(RolloutStatus::baseline);
         if (baseline.isPresent()) {
@@ -41,7 +44,7 @@ final class RequeuePolicy {
         }
         return wave(context)
                 .findAny()
-                .filter(_ -> !context.input().spec().rollout().paused())
+                .filter(_ -> !context.isPaused())
                 .map(_ -> interval.dividedBy(POLLS_FOR_RESTART));
     }
 

@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.Transition;
@@ -21,17 +22,18 @@ import java.util.Optional;
  * <table>
  * <caption>States (the step in the status) and their transitions</caption>
  * <tr><td>none<td>the spec changes: upgrading
- * <tr><td>upgrading<td>no wave is left: final gate; a gate fails or the quorum is lost: rolling back, paused or failed
+ * <tr><td>upgrading<td>no wave is left: final gate; the {@link Preflight} or a gate fails, or the quorum is lost: rolling back, paused or failed
  * <tr><td>final gate<td>all gates pass: complete; a masternode lost the revision: upgrading; failure: as for upgrading
  * <tr><td>rolling back<td>no wave is left: final gate of the rollback; a gate fails: failed
  * <tr><td>final gate of the rollback<td>all gates pass: rolled back; failure: failed
  * <tr><td>failed<td>all gates pass later: complete or rolled back ({@link LateCompletion})
  * <tr><td>upgrading a halted chain<td>a quorum returns: the gates decide; a recovery: complete ({@link HaltedUpgrade})
+ * <tr><td>any but complete and rolled back<td>an {@link Abort}: rolling back
  * <tr><td>any of these<td>the spec changes again: upgrading, from the running revisions
  * </table>
  *
  * <p>A rollout is suspended ({@link PausedRollout}) under {@code rollout.paused} and during {@link Hibernation}.
- * Masternodes join and leave ({@link Scaling}) only between rollouts.
+ * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link RemovalOrder}).
  *
  * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
  * live, no voter that the quorum needs is restarted; after a crash between any two steps, another process continues
@@ -84,7 +86,11 @@ public final class Rollout {
         if (context.input().hibernation().isPresent()) {
             return PausedRollout.holdForHibernation(context);
         }
-        if (context.input().spec().rollout().paused()) {
+        if (context.active().isPresent()) {
+            context.change(next -> next.missedSlots(missedSlots(context)));
+        }
+        Abort.handle(context);
+        if (context.isPaused()) {
             return PausedRollout.hold(context);
         }
         if (context.active().isEmpty()) {
@@ -98,10 +104,18 @@ public final class Rollout {
                     : RolloutStart.begin(context);
         }
         PausedRollout.resume(context);
-        CanaryHold.clearStalePromotion(context);
-        context.change(next -> next.missedSlots(missedSlots(context)));
-        boolean isWanted = context.current().revision().equals(context.input().desired().id());
-        return isWanted ? new Transition.Evaluate() : RolloutStart.supersede(context);
+        CanaryHold.checkAnnotation(context);
+        return isSuperseded(context) ? RolloutStart.supersede(context) : new Transition.Evaluate();
+    }
+
+    /** An abort is carried through if the spec asks for its result, or for a change that is paused. */
+    private static boolean isSuperseded(ReconcileContext context) {
+        String desired = context.input().desired().id();
+        boolean finishesAbort =
+                context.isAborting()
+                        && (context.target().id().equals(desired)
+                                || context.input().spec().rollout().paused());
+        return !finishesAbort && !context.current().revision().equals(desired);
     }
 
     private static Transition execute(ReconcileContext context, Transition transition) {
@@ -136,13 +150,17 @@ public final class Rollout {
         return context.current().missedSlots() + context.input().newlyMissedSlots();
     }
 
-    /** Returns zero after a new wave or scaling step, so that it is acted on; otherwise see {@link RequeuePolicy}. */
+    /** Returns zero after a new preflight, wave or scaling step, so that it is acted on; otherwise see {@link RequeuePolicy}. */
     private static Duration recheckAfter(
             ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
         List<String> named = currentWave(next);
-        boolean newIntent = !named.isEmpty() && !named.equals(currentWave(previous));
+        boolean newPreflight =
+                Preflight.running(next).isPresent()
+                        && !Preflight.running(next).equals(Preflight.running(previous));
+        boolean newIntent =
+                newPreflight || (!named.isEmpty() && !named.equals(currentWave(previous)));
         boolean newScaling = !Scaling.intent(next).equals(Scaling.intent(previous));
-        return (newIntent || newScaling) && !context.input().spec().rollout().paused()
+        return (newIntent || newScaling) && !context.isPaused()
                 ? Duration.ZERO
                 : RequeuePolicy.delay(context);
     }

@@ -11,6 +11,7 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,8 +49,7 @@ final class RolloutEnd {
         end(context, RolloutStep.ROLLED_BACK, RolloutOutcome.ROLLED_BACK);
         context.emit(
                 EventReason.ROLLED_BACK,
-                "%s runs again; %s failed: %s"
-                        .formatted(restored, rollout.image(), rollout.failure()));
+                "%s runs again; %s".formatted(restored, RolloutText.failure(rollout)));
         return new Transition.Wait();
     }
 

@@ -5,9 +5,12 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
 
 /**
@@ -17,6 +20,7 @@ import java.util.List;
  *   <li>Its revision is not retried.
  *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
  *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault.
+ *   <li>A rollout that fails before its waves ends at once, and restarts no live masternode.
  *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
  * </ol>
  */
@@ -39,13 +43,21 @@ final class RolloutFailureHandler {
                         : "in wave %d of %d".formatted(rollout.wave(), rollout.waves());
         context.emit(
                 EventReason.ROLLOUT_FAILED,
-                "%s failed %s: %s".formatted(rollout.image(), where, fail.reason()));
+                "%s failed %s: %s".formatted(RolloutText.change(rollout), where, fail.reason()));
         boolean canReturn =
                 context.stable()
                         .filter(stable -> !stable.id().equals(rollout.revision()))
                         .isPresent();
         boolean pause = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
-        if (fail.onlyUnknown() || (pause && canReturn)) {
+        // Masternodes that an earlier rollout moved are not restarted for a change that never
+        // reached them.
+        boolean isBeforeWaves = rollout.strategy() == null;
+        List<Masternode> moved = context.network().masternodes(Scopes.current(context)::runsChange);
+        boolean leavesAlone =
+                isBeforeWaves
+                        && !moved.isEmpty()
+                        && moved.stream().allMatch(context.network()::isLive);
+        if (fail.onlyUnknown() || ((pause || leavesAlone) && canReturn)) {
             RolloutEnd.end(context, RolloutStep.PAUSED, RolloutOutcome.PAUSED);
             context.emit(
                     EventReason.ROLLOUT_PAUSED,
@@ -55,6 +67,15 @@ final class RolloutFailureHandler {
         if (!canReturn) {
             return RolloutEnd.end(context, RolloutStep.FAILED, RolloutOutcome.FAILED);
         }
+        if (isBeforeWaves && moved.isEmpty()) {
+            return RolloutEnd.end(context, RolloutStep.ROLLED_BACK, RolloutOutcome.ROLLED_BACK);
+        }
+        beginRollback(context);
+        return new Transition.NextWave();
+    }
+
+    /** Turns the last rollout, which may have ended, into a rollback. */
+    static void beginRollback(ReconcileContext context) {
         RolloutStrategy strategy =
                 context.input().isHalted() ? RolloutStrategy.ALL_AT_ONCE : RolloutStrategy.PARALLEL;
         context.change(next ->
@@ -63,8 +84,9 @@ final class RolloutFailureHandler {
                         .wave(0)
                         .waves(0)
                         .upgrading(List.of())
-                        .deadlineAt(null));
-        return new Transition.NextWave();
+                        .deadlineAt(null)
+                        .pausedAt(null)
+                        .completedAt(null));
     }
 
     private static Transition handleRollback(ReconcileContext context, String reason) {

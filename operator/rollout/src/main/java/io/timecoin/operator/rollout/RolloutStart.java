@@ -8,18 +8,23 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +33,7 @@ import java.util.function.Predicate;
  * <ol>
  *   <li>An image that is known not to support the active rule set fails before any masternode restarts.
  *   <li>Masternodes that are down while the chain is live are excused: the gates check only the others.
+ *   <li>On a live chain, the new image checks its settings first: {@link Preflight}.
  *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all
  *       masternodes restart at once and none is excused.
  * </ol>
@@ -36,15 +42,31 @@ final class RolloutStart {
     /** The setting that makes a node prune old blocks. */
     private static final String KEEP_BLOCKS = Setting.KEEP_BLOCKS.variable();
 
+    /** The most changed fields that the status lists, so that it stays small. */
+    private static final int MAX_CHANGES = 20;
+
     private RolloutStart() {}
 
     static Transition begin(ReconcileContext context) {
-        return begin(context, _ -> true);
+        return begin(context, one -> !isFailedCanary(context, one));
+    }
+
+    /** A masternode that the last rollout broke is not excused, or an edit that does not fix it would pass. */
+    private static boolean isFailedCanary(ReconcileContext context, Masternode masternode) {
+        return !context.isRevert()
+                && masternode.assigned().isPresent()
+                && context.stable()
+                        .filter(stable -> !masternode.hasTemplateOf(stable.id()))
+                        .isPresent()
+                && context.rollout()
+                        .filter(last -> !last.excused().contains(masternode.name()))
+                        .isPresent();
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
     static Transition supersede(ReconcileContext context) {
         RolloutStatus old = context.current();
+        String desired = context.input().desired().image();
         String failure = old.failure() == null ? "the spec changed" : old.failure();
         context.record(
                 RolloutEnd.record(
@@ -55,8 +77,8 @@ final class RolloutStart {
                 EventReason.ROLLOUT_SUPERSEDED,
                 "%s is superseded by %s in wave %d of %d"
                         .formatted(
-                                old.image(),
-                                context.input().desired().image(),
+                                RolloutText.change(old),
+                                old.image().equals(desired) ? "another edit" : desired,
                                 old.wave(),
                                 old.waves()));
         return begin(context, one -> old.excused().contains(one.name()));
@@ -70,8 +92,10 @@ final class RolloutStart {
                                 desired.id(), desired.image(), RolloutStep.UPGRADING, context.now())
                         .from(context.stable().map(Revision::image).orElse(null))
                         .stalePromotion(context.input().annotations().get(Promotions.ANNOTATION))
+                        .staleAbort(context.input().annotations().get(Aborts.ANNOTATION))
+                        .changes(changes(context))
                         .excused(
-                                context.network().masternodes(one -> isDown(context, one)).stream()
+                                context.network().masternodes(context.network()::isDown).stream()
                                         .filter(mayBeExcused)
                                         .map(Masternode::name)
                                         .toList())
@@ -81,21 +105,28 @@ final class RolloutStart {
                 .orElseGet(Transition.Evaluate::new);
     }
 
-    private static boolean isDown(ReconcileContext context, Masternode masternode) {
-        NodeLiveness liveness = context.network().liveness(masternode);
-        return liveness == NodeLiveness.DOWN || liveness == NodeLiveness.IMPAIRED;
+    private static List<String> changes(ReconcileContext context) {
+        return context.stableFields().changesIn(RevisionFields.of(context.input().spec())).stream()
+                .limit(MAX_CHANGES)
+                .toList();
     }
 
-    /** Chooses the strategy, or waits while the chain's liveness is in doubt. */
+    /** Chooses the strategy, or waits for the preflight, or while the chain's liveness is in doubt. */
     static Transition decideStrategy(ReconcileContext context) {
         boolean needsNoBlocks = needsNoBlocks(context);
         if (!needsNoBlocks && context.input().chain().liveness() == ChainLiveness.DOUBTFUL) {
             return context.waitFor(QuorumBudget.describe(context.network()));
         }
-        context.change(next -> next.strategy(strategy(context)));
         if (needsNoBlocks) {
-            context.change(next -> next.excused(List.of()));
+            Preflight.skip(context, "the chain has halted");
+            context.change(next -> next.excused(List.of()).onHaltedChain(!isFirstStart(context)));
+        } else {
+            Optional<Transition> preflight = Preflight.evaluate(context);
+            if (preflight.isPresent()) {
+                return preflight.get();
+            }
         }
+        context.change(next -> next.strategy(strategy(context)));
         emitStartEvents(context, isFirstStart(context));
         return new Transition.NextWave();
     }
@@ -119,8 +150,7 @@ final class RolloutStart {
 
     private static void emitStartEvents(ReconcileContext context, boolean firstStart) {
         WaveLimits limits = context.limits();
-        List<List<String>> waves =
-                Planner.plan(context.network(), context.current().revision(), limits);
+        List<List<String>> waves = Planner.plan(context.network(), Scopes.current(context), limits);
         String how =
                 switch (limits.strategy()) {
                     case PARALLEL, ONE_BY_ONE -> "in " + MessageText.count(waves.size(), "wave");

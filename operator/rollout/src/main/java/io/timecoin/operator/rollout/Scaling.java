@@ -16,6 +16,9 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.Removals;
+import io.timecoin.operator.rollout.reconcile.Replacements;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +28,7 @@ import java.util.function.Predicate;
 
 /**
  * Adds and removes masternodes to match {@code replicas} (consensus.md, Blocks): one at a time, additions first, and
- * never during a rollout or while the chain is halted.
+ * never while the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalOrder}).
  *
  * <ol>
  *   <li>A joining masternode starts as a full node, syncs, and is then registered on the chain.
@@ -59,7 +62,7 @@ final class Scaling {
         }
         stored.ifPresent(before -> emitIfDone(context, before));
         return handingOver(context.input(), stored)
-                .or(() -> choose(context.input(), stored))
+                .or(() -> choose(context.input(), stored, joinersNow(context)))
                 .map(chosen -> step(context, chosen, stored));
     }
 
@@ -68,14 +71,14 @@ final class Scaling {
         Optional<ScalingStatus> stored = Optional.ofNullable(input.previous().scaling());
         List<PendingStep> changes = new ArrayList<>();
         ReconcileInput next = input;
-        Optional<Masternode> chosen = choose(next, stored);
+        Optional<Masternode> chosen = choose(next, stored, admittedJoiners(next));
         while (chosen.isPresent()) {
             ScalingStep step = stepOf(next.roster(), chosen.get());
             next = next.after(chosen.get());
             if (step != ScalingStep.REMOVING || !Roster.isWanted(input.spec(), chosen.get())) {
                 changes.add(new PendingStep(chosen.get(), step, next));
             }
-            chosen = choose(next, stored);
+            chosen = choose(next, stored, admittedJoiners(next));
         }
         return changes;
     }
@@ -93,15 +96,49 @@ final class Scaling {
         if (!context.input().roster().isKnown() || context.stable().isEmpty()) {
             return Optional.of("a node to report the chain's state");
         }
-        if (context.input().spec().rollout().paused()) {
+        if (context.isPaused()) {
             return Optional.of("spec.rollout.paused to become false");
         }
-        if (context.active().isPresent() || context.isRolloutDue()) {
+        if (isRolloutPending(context) && !RemovalOrder.isPending(context)) {
             return Optional.of("the rollout to end");
+        }
+        if (RemovalOrder.isWaveInFlight(context)) {
+            return Optional.of("the gates of the rollout");
         }
         return context.input().isHalted() || context.network().lacksQuorum()
                 ? Optional.of("block production to resume")
                 : Optional.empty();
+    }
+
+    private static boolean isRolloutPending(ReconcileContext context) {
+        return context.active().isPresent() || context.isRolloutDue();
+    }
+
+    /**
+     * Returns the masternodes that join before the next departure. During a rollout, those are only replacements. One
+     * that cannot start yet does not delay the removal of a voter that is down.
+     */
+    private static List<Masternode> joinersNow(ReconcileContext context) {
+        List<Masternode> joiners = admittedJoiners(context.input());
+        if (isRolloutPending(context)) {
+            joiners =
+                    RemovalOrder.droppedVoters(context).isEmpty()
+                            ? Replacements.onChange(context)
+                            : Removals.replacements(context.input());
+        }
+        boolean isRemovalUrgent =
+                leavers(context.input()).stream().anyMatch(context.network()::isDown);
+        return joiners.stream()
+                .filter(one ->
+                        !isRemovalUrgent || Replacements.revisionFor(context, one).isPresent())
+                .toList();
+    }
+
+    private static List<Masternode> admittedJoiners(ReconcileInput input) {
+        return input.roster().joining().stream()
+                .filter(one ->
+                        AdmissionPolicy.refusal(input.spec().chain(), one.tier(), true).isEmpty())
+                .toList();
     }
 
     /** Emits an event if the registration or deregistration took effect since the status was stored. */
@@ -139,11 +176,11 @@ final class Scaling {
 
     /** A change in progress finishes first, unless it is a blocked departure; then come additions, then departures. */
     private static Optional<Masternode> choose(
-            ReconcileInput input, Optional<ScalingStatus> stored) {
+            ReconcileInput input, Optional<ScalingStatus> stored, List<Masternode> joiners) {
         Roster roster = input.roster();
         List<Masternode> all = new ArrayList<>(roster.gone());
-        roster.joining().stream().filter(one -> isAdmitted(input, one, true)).forEach(all::add);
-        all.addAll(leavers(input, stored));
+        all.addAll(joiners);
+        all.addAll(leavers(input));
         Predicate<Masternode> isBlocked =
                 one -> roster.leaving().contains(one) && Departures.blocker(input, one).isPresent();
         return all.stream()
@@ -152,26 +189,15 @@ final class Scaling {
                                 .thenComparing(one -> !isStored(one, stored)));
     }
 
-    /** Standbys first, which would otherwise take the seats; within a pool, the highest ordinal first. */
-    private static List<Masternode> leavers(ReconcileInput input, Optional<ScalingStatus> stored) {
-        Network network = input.network();
-        boolean isHeld =
-                input.confirmationRequest().isPresent() || Departures.refusal(input).isPresent();
+    private static List<Masternode> leavers(ReconcileInput input) {
         boolean hasSpareSeat = input.quorum().members() > Departures.MIN_VOTERS;
-        return input.roster().leaving().reversed().stream()
-                .filter(one -> hasSpareSeat || network.isStandby(one))
-                .filter(one -> !isHeld || isStored(one, stored))
-                .filter(one -> isAdmitted(input, one, false))
-                .sorted(Comparator.comparing(one -> !network.isStandby(one)))
+        return Removals.admitted(input).stream()
+                .filter(one -> hasSpareSeat || input.network().isStandby(one))
                 .toList();
     }
 
     private static boolean isStored(Masternode masternode, Optional<ScalingStatus> stored) {
         return stored.filter(known -> known.masternode().equals(masternode.name())).isPresent();
-    }
-
-    private static boolean isAdmitted(ReconcileInput input, Masternode masternode, boolean join) {
-        return AdmissionPolicy.refusal(input.spec().chain(), masternode.tier(), join).isEmpty();
     }
 
     private static ScalingStatus step(
@@ -182,8 +208,7 @@ final class Scaling {
                         known -> known.masternode().equals(chosen.name()) && known.step() == step);
         same.flatMap(_ -> action(context, chosen, step)).ifPresent(context::addAction);
         Instant since = same.map(ScalingStatus::since).orElse(context.now());
-        return new ScalingStatus(
-                chosen.name(), step, since, describeWait(context.input(), chosen, step));
+        return new ScalingStatus(chosen.name(), step, since, describeWait(context, chosen, step));
     }
 
     private static ScalingStep stepOf(ReconcileContext context, Masternode chosen) {
@@ -201,7 +226,9 @@ final class Scaling {
     }
 
     private static boolean isAssigned(ReconcileContext context, Masternode masternode) {
-        return context.stable().filter(stable -> masternode.isAssigned(stable.id())).isPresent();
+        return Replacements.revisionFor(context, masternode)
+                .filter(masternode::isAssigned)
+                .isPresent();
     }
 
     /** A network whose masternodes have all left has no other node to compare with. */
@@ -223,9 +250,9 @@ final class Scaling {
             ReconcileContext context, Masternode chosen, ScalingStep step) {
         return switch (step) {
             case SYNCING ->
-                    context.stable()
-                            .filter(stable -> !chosen.isAssigned(stable.id()))
-                            .map(stable -> new Action.Assign(chosen.name(), stable.id(), false));
+                    Replacements.revisionFor(context, chosen)
+                            .filter(revision -> !chosen.isAssigned(revision))
+                            .map(revision -> new Action.Assign(chosen.name(), revision, false));
             case JOINING -> Optional.of(new Action.Register(chosen.name()));
             case LEAVING ->
                     departureWait(context.input(), chosen).isPresent()
@@ -246,19 +273,13 @@ final class Scaling {
                                 .filter(_ -> Departures.awaitsMotion(input, leaver)));
     }
 
-    private static String describeWait(ReconcileInput input, Masternode chosen, ScalingStep step) {
+    private static String describeWait(
+            ReconcileContext context, Masternode chosen, ScalingStep step) {
+        ReconcileInput input = context.input();
         Optional<String> obstacle =
                 input.registrations().blocker(chosen.name()).map(RegistrationBlocker::message);
         return switch (step) {
-            case SYNCING ->
-                    chosen.status()
-                            .map(status ->
-                                    "%s to follow the chain: height %d of %d"
-                                            .formatted(
-                                                    chosen.name(),
-                                                    status.chain().height(),
-                                                    input.network().height()))
-                            .orElse(chosen.name() + " to answer");
+            case SYNCING -> describeStart(context, chosen);
             case JOINING -> obstacle.orElse("a block that registers " + chosen.name());
             case LEAVING ->
                     departureWait(input, chosen)
@@ -266,6 +287,34 @@ final class Scaling {
                             .orElse("a block that deregisters " + chosen.name());
             case REMOVING -> Departures.handover(input, chosen).orElse(chosen.name() + " to stop");
         };
+    }
+
+    private static String describeStart(ReconcileContext context, Masternode joiner) {
+        if (Replacements.revisionFor(context, joiner).isEmpty()) {
+            return isRolloutPending(context)
+                    ? "the rollout that adds pool %s to pass its canaries and be promoted"
+                            .formatted(joiner.pool())
+                    : "a revision with pool %s: the rollout that added it did not complete; correct the spec, or remove the pool"
+                            .formatted(joiner.pool());
+        }
+        ScalingStatus stored = context.input().previous().scaling();
+        Duration patience = context.input().spec().rollout().progressDeadline().duration();
+        boolean isSlow =
+                stored != null
+                        && stored.masternode().equals(joiner.name())
+                        && context.now().isAfter(stored.since().plus(patience));
+        String progress =
+                joiner.status()
+                        .map(status ->
+                                "%s to follow the chain: height %d of %d"
+                                        .formatted(
+                                                joiner.name(),
+                                                status.chain().height(),
+                                                context.network().height()))
+                        .orElse(joiner.name() + " to answer");
+        return isSlow
+                ? progress + "; if it is stuck, check its log, or remove it from the spec"
+                : progress;
     }
 
     private static ScalingStatus waiting(ScalingStatus known, String what) {

@@ -24,6 +24,7 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
@@ -47,6 +48,7 @@ public final class StoredObservation {
     private final TimeNetworkStatus status;
     private final Instant now;
     private final Map<String, MemberStatus> members = new LinkedHashMap<>();
+    private final Map<String, RevisionFields> revisions = new LinkedHashMap<>();
     private final Seats seats;
     private final List<ChainMemberStatus> externalVoters;
 
@@ -57,6 +59,11 @@ public final class StoredObservation {
                 Optional.ofNullable(network.getStatus())
                         .orElseGet(() -> TimeNetworkStatus.builder().build());
         this.now = now;
+        Optional.ofNullable(status.stable())
+                .filter(stable -> RevisionFields.of(stable).isKnown())
+                .ifPresent(stable -> revisions.put(stable.revision(), RevisionFields.of(stable)));
+        Stream.of(known, this.wanted)
+                .forEach(spec -> revisions.put(Revision.of(spec).id(), RevisionFields.of(spec)));
         // A large network lists only members with a problem; the rest run the spec's revision.
         status.members().forEach(member -> members.put(member.pod(), member));
         known.masternodes().forEach(this::addHealthyMembers);
@@ -196,11 +203,12 @@ public final class StoredObservation {
 
     private Masternode toMasternode(MemberStatus member) {
         Optional<String> revision = Optional.ofNullable(member.revision());
+        Optional<String> template = templateOf(member);
         return new Masternode(
                 member.pod(),
                 member.pool(),
                 tier(member),
-                revision.or(() -> hibernatedRevision(member)),
+                template.or(() -> revision),
                 revision.map(runs -> new Instance(member.pod(), runs, now, 0)),
                 new ContainerState.Running(),
                 member.ready(),
@@ -208,7 +216,7 @@ public final class StoredObservation {
                 member.ready()
                         ? new Health.Answered(syntheticStatus(member), now, member.pod())
                         : new Health.NotRunning(),
-                equivalentRevisions(member.pool(), revision),
+                template.map(hash -> equivalentRevisions(member, hash)).orElse(Set.of()),
                 false);
     }
 
@@ -228,19 +236,37 @@ public final class StoredObservation {
         return Optional.ofNullable(member.nodeId()).orElse(member.pod());
     }
 
-    /** Returns a pool's equivalent revisions. After a completed rollout these include the one that the Pod runs. */
-    private Set<String> equivalentRevisions(String pool, Optional<String> runs) {
-        String before = Revision.of(known).id();
-        boolean complete =
-                Optional.ofNullable(status.stable())
-                        .map(StableRevision::revision)
-                        .filter(before::equals)
-                        .isPresent();
-        Set<String> alike = new TreeSet<>(Set.of(before));
-        if (complete) {
-            runs.ifPresent(alike::add);
-        }
-        if (Revision.isEquivalent(known, wanted, pool)) {
+    /** Operators before 1.3.0 report no template, and the status of a large network omits members that run the spec. */
+    private Optional<String> templateOf(MemberStatus member) {
+        String spec = Revision.of(known).id();
+        boolean isComplete = status.stable() != null && status.stable().revision().equals(spec);
+        return Optional.ofNullable(member.template())
+                .or(() ->
+                        Optional.ofNullable(member.revision())
+                                .or(() -> hibernatedRevision(member))
+                                .filter(runs -> isComplete || runs.equals(spec))
+                                .map(_ -> RevisionFields.of(known).templateOf(member.pool())));
+    }
+
+    /** Returns the IDs of the revisions with a member's template. The template's hash stands for the assigned one. */
+    private Set<String> equivalentRevisions(MemberStatus member, String template) {
+        Set<String> alike = new TreeSet<>(Set.of(template));
+        revisions.forEach((id, fields) -> {
+            if (fields.templateOf(member.pool()).equals(template)) {
+                alike.add(id);
+            }
+        });
+        Optional.ofNullable(member.revision())
+                .filter(runs -> !revisions.containsKey(runs))
+                .ifPresent(alike::add);
+        // A dropped pool keeps its settings, and gets only the new image.
+        boolean isDropped =
+                wanted.masternodes().stream().noneMatch(pool -> pool.name().equals(member.pool()));
+        StableRevision stable = status.stable();
+        if (isDropped
+                && stable != null
+                && alike.contains(stable.revision())
+                && stable.image().equals(wanted.image())) {
             alike.add(Revision.of(wanted).id());
         }
         return alike;

@@ -13,9 +13,11 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -29,6 +31,7 @@ import java.util.TreeSet;
  *   <li>With a stored wave, it assigns the revision to the wave's masternodes, as far as the quorum allows.
  *   <li>Once all are assigned, it evaluates the gates. If they pass, the next wave or a {@link CanaryHold} begins.
  *   <li>The rollout fails on a permanent gate failure, an expired deadline, or a minute without a quorum.
+ *   <li>The removal of a dropped voter goes before the waves and the final gate: {@link RemovalOrder}.
  *   <li>A rollback switches to all at once when the chain halts.
  * </ol>
  *
@@ -40,6 +43,10 @@ final class Waves {
     static Transition evaluate(ReconcileContext context) {
         if (ProgressDeadline.hasLostQuorum(context)) {
             return new Transition.Fail(QuorumBudget.describe(context.network()));
+        }
+        Optional<Transition> fault = RevisionFaults.find(context);
+        if (fault.isPresent()) {
+            return fault.get();
         }
         if (context.isRollback()
                 && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
@@ -54,55 +61,95 @@ final class Waves {
     /** Plans the next wave and records it in the status. */
     static Transition next(ReconcileContext context) {
         List<List<String>> waves =
-                Planner.plan(context.network(), context.target().id(), context.limits());
-        if (waves.isEmpty()) {
-            return new Transition.ToFinalGate(false);
+                Planner.plan(context.network(), Scopes.current(context), context.limits());
+        if (CanaryHold.isDue(context)) {
+            // The canaries were started by a superseded rollout, or as replacements.
+            record(context, CanaryHold.canaries(context), waves.size() + 1);
+            return context.waitFor("gates of the canaries");
         }
-        List<String> first = waves.getFirst();
+        if (waves.isEmpty()) {
+            return RemovalOrder.awaited(context)
+                    .or(() -> RemovalOrder.joiningCanaries(context))
+                    .map(removal -> waitForOthers(context, removal))
+                    .orElseGet(() -> new Transition.ToFinalGate(false));
+        }
+        List<String> first =
+                notHeldByRemoval(context, find(context, waves.getFirst())).stream()
+                        .map(Masternode::name)
+                        .toList();
         if (first.isEmpty()) {
             return waitForBudget(context);
         }
+
         Optional<String> opening = MaintenanceWindow.opening(context, context.target().id());
         if (opening.isPresent()) {
             context.change(next -> next.deadlineAt(null));
             return context.waitFor(
                     "rollout.window, which opens " + opening.get(), WaitReason.OUTSIDE_WINDOW);
         }
-        int wave = context.current().wave() + 1;
-        int last = context.current().wave() + waves.size();
-        context.change(next ->
-                next.wave(wave)
-                        .waves(last)
-                        .upgrading(first)
-                        .passes(0)
-                        .sampledAt(null)
-                        .baseline(null)
-                        .gates(List.of())
-                        .waveStartedAt(context.now())
-                        .deadlineAt(null));
+        record(context, first, waves.size());
         context.emit(
                 EventReason.WAVE_STARTED,
                 "wave %d of %d: %s to %s; %s"
                         .formatted(
-                                wave,
-                                last,
+                                context.current().wave(),
+                                context.current().waves(),
                                 MessageText.abbreviate(first),
                                 context.target().image(),
                                 QuorumBudget.describe(context.network())));
         return context.waitFor("start of the wave with " + MessageText.abbreviate(first));
     }
 
+    /** Records a wave. An excused masternode that is live again is gated like any other. */
+    private static void record(ReconcileContext context, List<String> names, int remainingWaves) {
+        RolloutStatus rollout = context.current();
+        List<String> excused = new ArrayList<>(rollout.excused());
+        find(context, names).stream()
+                .filter(context.network()::isLive)
+                .forEach(one -> excused.remove(one.name()));
+        context.change(next ->
+                next.wave(rollout.wave() + 1)
+                        .waves(rollout.wave() + remainingWaves)
+                        .upgrading(names)
+                        .excused(excused)
+                        .passes(0)
+                        .sampledAt(null)
+                        .baseline(null)
+                        .gates(List.of())
+                        .waveStartedAt(context.now())
+                        .deadlineAt(null));
+    }
+
+    private static List<Masternode> find(ReconcileContext context, List<String> names) {
+        return names.stream().flatMap(name -> context.network().find(name).stream()).toList();
+    }
+
+    /** While a removal goes first, only masternodes that are down are restarted: it may need them back. */
+    private static List<Masternode> notHeldByRemoval(
+            ReconcileContext context, List<Masternode> wave) {
+        return RemovalOrder.goesFirst(context).isPresent()
+                ? wave.stream().filter(context.network()::isDown).toList()
+                : wave;
+    }
+
     private static Transition advance(ReconcileContext context) {
         String target = context.target().id();
-        List<Masternode> wave =
-                context.current().upgrading().stream()
-                        .flatMap(name -> context.network().find(name).stream())
-                        .toList();
-        List<Masternode> pending = wave.stream().filter(one -> !one.isAssigned(target)).toList();
+        List<Masternode> wave = find(context, context.current().upgrading());
+        if (wave.isEmpty()) {
+            // All were removed. If they were the canaries of a hold, others take their place.
+            boolean wasHeld = Promotions.hold(context.current()).isPresent();
+            context.change(next ->
+                    (wasHeld ? next.hold(null) : next).upgrading(List.of()).deadlineAt(null));
+            return new Transition.NextWave();
+        }
+        List<Masternode> outdated = Scopes.current(context).outdated(context.network());
+        List<Masternode> pending = wave.stream().filter(outdated::contains).toList();
         if (!pending.isEmpty()) {
             return assign(context, pending);
         }
-        wave.forEach(one -> unblock(context, one, target));
+        wave.stream()
+                .filter(one -> one.isAssigned(target))
+                .forEach(one -> unblock(context, one, target));
         Transition next = evaluateGates(context);
         CanaryHold.reason(context).ifPresent(context::waitReason);
         return next;
@@ -112,9 +159,10 @@ final class Waves {
         boolean protect =
                 context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
                         && !context.input().isHalted();
-        List<Masternode> now = protect ? QuorumBudget.allowed(context, pending) : pending;
+        List<Masternode> wanted = notHeldByRemoval(context, pending);
+        List<Masternode> now = protect ? QuorumBudget.allowed(context, wanted) : wanted;
         if (now.isEmpty()) {
-            return QuorumBudget.isBlockDue(context)
+            return QuorumBudget.isBlockDue(context) && !wanted.isEmpty()
                     ? context.waitFor("next block: then " + pending.getFirst().name())
                     : waitForBudget(context);
         }
@@ -128,7 +176,7 @@ final class Waves {
                 context.addAction(
                         new Action.Assign(
                                 one.name(), target, skipsGracefulShutdown(context, one))));
-        return context.waitFor("restart of " + names);
+        return context.waitFor((context.stable().isEmpty() ? "start of " : "restart of ") + names);
     }
 
     /**
@@ -161,9 +209,8 @@ final class Waves {
         TreeSet<String> judged = new TreeSet<>(wave.upgrading());
         wave.excused().forEach(judged::remove);
         waiting.forEach(judged::remove);
-        FinalGate.excludeHibernated(context, judged);
-        waiting.stream()
-                .flatMap(name -> context.network().find(name).stream())
+        FinalGate.retainGated(context, judged);
+        find(context, waiting).stream()
                 .filter(one -> skipsGracefulShutdown(context, one))
                 .forEach(one ->
                         context.addAction(
@@ -204,6 +251,7 @@ final class Waves {
                                 MessageText.abbreviate(wave.upgrading()),
                                 describeMissedSlots(wave)));
         return gateContext.checked().equals(FinalGate.checkedNames(context))
+                        && RemovalOrder.awaited(context).isEmpty()
                 ? new Transition.ToFinalGate(true)
                 : new Transition.NextWave();
     }
@@ -230,9 +278,7 @@ final class Waves {
     }
 
     private static boolean isLast(ReconcileContext context) {
-        return context.network()
-                .masternodes(one -> !one.isAssigned(context.target().id()))
-                .isEmpty();
+        return Scopes.current(context).outdated(context.network()).isEmpty();
     }
 
     /** The blocks gate measures again after a missed slot, so a wave can pass in spite of one. */
@@ -246,9 +292,8 @@ final class Waves {
     /** Returns the masternodes of the wave that are delaying their shutdown and still sign. */
     private static List<String> delayingShutdown(ReconcileContext context) {
         String target = context.target().id();
-        return context.current().upgrading().stream()
-                .flatMap(name -> context.network().find(name).stream())
-                .filter(one -> !one.runs(target))
+        return find(context, context.current().upgrading()).stream()
+                .filter(one -> one.isAssigned(target) && !one.runs(target))
                 .filter(one -> context.network().waitsToStop(one).isPresent())
                 .map(Masternode::name)
                 .toList();
@@ -259,31 +304,40 @@ final class Waves {
         String first = waiting.getFirst();
         String reason =
                 context.network().find(first).flatMap(context.network()::waitsToStop).orElse("");
-        return context.waitFor("%s waits to stop %s".formatted(first, reason));
+        return context.waitFor("%s to stop, which it delays %s".formatted(first, reason));
+    }
+
+    /** Waits because the disruption budget is used up, or reserved for a removal. */
+    private static Transition waitForBudget(ReconcileContext context) {
+        return waitForOthers(
+                context,
+                RemovalOrder.awaited(context)
+                        .or(() -> RemovalOrder.underWay(context))
+                        .or(() -> RemovalOrder.joiningCanaries(context))
+                        .orElseGet(() -> QuorumBudget.describeShortage(context.network())));
     }
 
     /**
-     * Waits because the disruption budget is used up. The wait has a deadline only if an upgraded masternode is not
-     * live; the failure of another one is not the revision's fault.
+     * Waits between waves. The wait has a deadline only if an upgraded masternode is not live; the failure of another one
+     * is not the revision's fault.
      */
-    private static Transition waitForBudget(ReconcileContext context) {
+    private static Transition waitForOthers(ReconcileContext context, String what) {
         String target = context.target().id();
+        Network network = context.network();
         boolean ownFault =
-                !context.network()
-                        .masternodes(one ->
+                network.masternodes(Scopes.gated(context, target)).stream()
+                        .anyMatch(one ->
                                 one.isAssigned(target)
-                                        && !one.hibernated()
-                                        && !context.network().isLive(one)
-                                        && !context.current().excused().contains(one.name()))
-                        .isEmpty();
-        String words = QuorumBudget.describe(context.network());
+                                        && !network.isLive(one)
+                                        && !context.current().excused().contains(one.name()));
         if (!ownFault) {
             context.change(next -> next.deadlineAt(null));
-        } else if (ProgressDeadline.isExpired(context)) {
-            return new Transition.Fail(words);
-        } else {
-            ProgressDeadline.start(context);
+            return context.waitFor(what);
         }
-        return context.waitFor(words);
+        if (ProgressDeadline.isExpired(context)) {
+            return new Transition.Fail(QuorumBudget.describe(network));
+        }
+        ProgressDeadline.start(context);
+        return context.waitFor(QuorumBudget.describe(network));
     }
 }

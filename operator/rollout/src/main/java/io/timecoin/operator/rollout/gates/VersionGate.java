@@ -22,9 +22,6 @@ final class VersionGate implements Gate {
     /** A node responds within seconds of its start, long before it has synced. */
     private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Restarts before a crash loop counts as permanent; the first ones may have an external cause. */
-    private static final int CRASH_LOOP_RESTARTS = 3;
-
     @Override
     public Verdict evaluate(GateContext context) {
         return context.checkEach(masternode -> evaluate(context, masternode));
@@ -45,8 +42,7 @@ final class VersionGate implements Gate {
                                     masternode.name(), instance.revision(), context.target().id()));
         }
         return switch (masternode.container()) {
-            case ContainerState.Waiting waiting ->
-                    checkWaiting(masternode.name(), instance, waiting);
+            case ContainerState.Waiting waiting -> checkWaiting(masternode, instance, waiting);
             case ContainerState.Stopped(String reason) ->
                     Verdict.fail(masternode.name() + " is stopped: " + reason);
             case ContainerState.Refused(String words) -> Verdict.fail(refused(masternode, words));
@@ -63,8 +59,9 @@ final class VersionGate implements Gate {
     }
 
     private static Verdict checkWaiting(
-            String name, Instance instance, ContainerState.Waiting waiting) {
-        if (waiting.isCrashLoop() && instance.restarts() >= CRASH_LOOP_RESTARTS) {
+            Masternode masternode, Instance instance, ContainerState.Waiting waiting) {
+        String name = masternode.name();
+        if (masternode.isInCrashLoop()) {
             return Verdict.failPermanently(
                     "%s is in a crash loop: %d restarts%s"
                             .formatted(name, instance.restarts(), waiting.detail()));

@@ -31,6 +31,9 @@ public record Masternode(
         Set<String> equivalentRevisions,
         boolean restart,
         boolean hibernated) {
+    /** Restarts before a crash loop counts as permanent; the first ones may have an external cause. */
+    private static final int CRASH_LOOP_RESTARTS = 3;
+
     public Masternode {
         equivalentRevisions = Set.copyOf(equivalentRevisions);
     }
@@ -104,14 +107,24 @@ public record Masternode(
      * masternode, which gets its revision after it resumes.
      */
     public boolean isAssigned(String revision) {
-        return hibernated
-                || (!restart
-                        && assigned.filter(stamped -> isEquivalent(stamped, revision)).isPresent());
+        return hibernated || (!restart && hasTemplateOf(revision));
+    }
+
+    /** Whether this revision or an equivalent one is assigned, even if the masternode is hibernated or must restart. */
+    public boolean hasTemplateOf(String revision) {
+        return assigned.filter(stamped -> isEquivalent(stamped, revision)).isPresent();
     }
 
     /** Whether its instance runs this revision or an equivalent one. */
     public boolean runs(String revision) {
         return instance.filter(running -> isEquivalent(running.revision(), revision)).isPresent();
+    }
+
+    /** Whether it has crashed so often that waiting is unlikely to help. */
+    public boolean isInCrashLoop() {
+        return container instanceof ContainerState.Waiting waiting
+                && waiting.isCrashLoop()
+                && instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
     }
 
     /** Whether its instance runs a revision other than the assigned one, and so is being replaced. */

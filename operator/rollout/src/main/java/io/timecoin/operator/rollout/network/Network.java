@@ -219,6 +219,12 @@ public final class Network {
         };
     }
 
+    /** Whether it is known to add nothing to the chain, and not because it is restarting or hibernated. */
+    public boolean isDown(Masternode masternode) {
+        NodeLiveness liveness = liveness(masternode);
+        return liveness == NodeLiveness.DOWN || liveness == NodeLiveness.IMPAIRED;
+    }
+
     /** Returns why a masternode is delaying its shutdown while it keeps signing, as a sentence fragment. */
     public Optional<String> waitsToStop(Masternode masternode) {
         return statusOf(masternode).flatMap(NodeStatus::waitsToStop);

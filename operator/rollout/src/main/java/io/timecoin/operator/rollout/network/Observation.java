@@ -3,6 +3,8 @@ package io.timecoin.operator.rollout.network;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Holds one observation of all masternodes of a network.
@@ -10,11 +12,26 @@ import java.util.List;
  * @param masternodes in the order of the spec's pools, then by ordinal; on a platform that can scale, also those that
  *     left the spec but still have a key
  * @param at when the last of them was polled
+ * @param preflight by pool, the results of the running preflight's checks that have ended; empty on a platform that runs none
  */
 public record Observation(
-        List<Masternode> masternodes, RegistrationState registrations, Instant at) {
+        List<Masternode> masternodes,
+        RegistrationState registrations,
+        Instant at,
+        Optional<Map<String, PreflightResult>> preflight) {
     public Observation {
         masternodes = List.copyOf(masternodes);
+        preflight = preflight.map(Map::copyOf);
+    }
+
+    /** Creates an observation without a preflight. */
+    public Observation(List<Masternode> masternodes, RegistrationState registrations, Instant at) {
+        this(masternodes, registrations, at, Optional.empty());
+    }
+
+    /** Returns a copy with the results of the preflight; none while no check runs or has ended. */
+    public Observation withPreflight(Map<String, PreflightResult> byPool) {
+        return new Observation(masternodes, registrations, at, Optional.of(byPool));
     }
 
     /** Returns a copy in which these masternodes are hibernated. */
@@ -24,7 +41,8 @@ public record Observation(
                         .map(one -> names.contains(one.name()) ? one.asHibernated() : one)
                         .toList(),
                 registrations,
-                at);
+                at,
+                preflight);
     }
 
     /** Creates an observation for a platform that cannot scale. */

@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.network;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -19,7 +20,6 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,13 +54,12 @@ public record Revision(String id, String image, String version) {
 
     /** Hashes the image and pull settings, the pools without their size, {@code rpc.tls} and {@code restartAt}. */
     public static Revision of(TimeNetworkSpec spec) {
-        return of(hash(partsOf(spec, _ -> true)), spec.image());
+        return of(spec, spec.image());
     }
 
-    /** Whether both specs are equivalent for a pool, so that none of its masternodes restarts. */
-    public static boolean isEquivalent(TimeNetworkSpec one, TimeNetworkSpec other, String pool) {
-        return partsOf(one, known -> known.name().equals(pool))
-                .equals(partsOf(other, known -> known.name().equals(pool)));
+    /** Returns the revision that the spec would have with another image. */
+    public static Revision of(TimeNetworkSpec spec, String image) {
+        return of(hash(partsOf(spec).put("image", image)), image);
     }
 
     /** Returns the revision with a known ID, such as that of {@code status.stable}. */
@@ -82,7 +81,7 @@ public record Revision(String id, String image, String version) {
                 || reported.startsWith(tag.group(1) + ".");
     }
 
-    private static ObjectNode partsOf(TimeNetworkSpec spec, Predicate<MasternodePool> isMeant) {
+    static ObjectNode partsOf(TimeNetworkSpec spec) {
         ObjectNode parts = CANONICAL.createObjectNode();
         parts.put("image", spec.image());
         parts.put("restartAt", spec.rollout().restartAt());
@@ -95,7 +94,6 @@ public record Revision(String id, String image, String version) {
         parts.set("imagePullSecrets", CANONICAL.valueToTree(spec.imagePullSecrets()));
         ArrayNode pools = parts.putArray("pools");
         spec.masternodes().stream()
-                .filter(isMeant)
                 .sorted(Comparator.comparing(MasternodePool::name))
                 .forEach(pool -> pools.add(partsOf(pool)));
         return parts;
@@ -106,13 +104,23 @@ public record Revision(String id, String image, String version) {
         return parts.remove(POOL_PARTS_WITHOUT_RESTART);
     }
 
-    private static String hash(ObjectNode parts) {
+    /** Hashes a JSON value in its canonical form. */
+    static String hash(JsonNode parts) {
         try {
-            byte[] text = CANONICAL.writeValueAsString(parts).getBytes(StandardCharsets.UTF_8);
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text);
-            return HexFormat.of().formatHex(digest).substring(0, ID_DIGITS);
-        } catch (JsonProcessingException | NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256 and a JSON tree is text", e);
+            return hash(CANONICAL.writeValueAsString(parts));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a JSON tree is text", e);
+        }
+    }
+
+    static String hash(String text) {
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest, 0, ID_DIGITS / 2);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

@@ -3,12 +3,15 @@ package io.timecoin.operator.rollout.plan;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Identifies the canaries of a revision: the voters that it restarts, or all restarted nodes if none is a voter. A pool
- * that needs no restart has not tested the revision.
+ * Identifies the canaries of a rollout: the registered masternodes that it changes, or all changed nodes if none is
+ * registered. They are counted against the stable revision, so a canary stays one when an edit of another pool
+ * supersedes its rollout.
  *
- * @param upgraded the canaries that have been restarted
+ * @param upgraded the canaries that are assigned the revision. One that was down before counts once it is live
  * @param left the candidates that are still to be restarted
  */
 public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
@@ -17,25 +20,24 @@ public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
         left = List.copyOf(left);
     }
 
-    /** The canaries of the revision with this id. */
-    public static Canaries of(Network network, String target) {
-        List<Masternode> changing =
-                network.masternodes(one -> !one.isAssigned(target) || wasRestartedFor(one, target));
-        List<Masternode> voters = changing.stream().filter(network::isVoter).toList();
-        List<Masternode> counted = voters.isEmpty() ? changing : voters;
+    public static Canaries of(Network network, RolloutScope scope) {
+        List<Masternode> upgraded = tested(network, scope);
+        List<Masternode> left = scope.outdated(network);
+        boolean changesVoters =
+                scope.joiningCanaries() > 0
+                        || Stream.concat(upgraded.stream(), left.stream())
+                                .anyMatch(network::isRegistered);
+        Predicate<Masternode> counts = one -> !changesVoters || network.isRegistered(one);
         return new Canaries(
-                counted.stream().filter(one -> one.isAssigned(target)).toList(),
-                counted.stream().filter(one -> !one.isAssigned(target)).toList());
+                upgraded.stream().filter(counts).toList(), left.stream().filter(counts).toList());
     }
 
-    /** Whether a node runs exactly this revision, rather than an equivalent one. */
-    public static boolean wasRestartedFor(Masternode masternode, String target) {
-        return !masternode.hibernated()
-                && masternode.isAssigned(target)
-                && masternode
-                        .instance()
-                        .filter(running -> running.revision().equals(target))
-                        .isPresent();
+    /** Returns all nodes that test the revision: the upgraded canaries, and RPC nodes that were restarted with them. */
+    public static List<Masternode> tested(Network network, RolloutScope scope) {
+        return network.masternodes(one ->
+                one.isAssigned(scope.target())
+                        && scope.runsChange(one)
+                        && (network.isLive(one) || !scope.excused().contains(one.name())));
     }
 
     /** How many more must be upgraded for {@code rollout.canary}. */

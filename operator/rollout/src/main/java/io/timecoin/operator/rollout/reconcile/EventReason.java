@@ -4,6 +4,10 @@ package io.timecoin.operator.rollout.reconcile;
 public enum EventReason {
     /** The rollout of a spec change has started. */
     ROLLOUT_STARTED("RolloutStarted", false),
+    /** The new image accepts the settings of every changed pool. */
+    PREFLIGHT_PASSED("PreflightPassed", false),
+    /** A check gave no verdict, and the rollout continues without it. */
+    PREFLIGHT_SKIPPED("PreflightSkipped", true),
     /** Masternodes of a wave are about to be replaced. */
     WAVE_STARTED("WaveStarted", false),
     /** The masternodes of a wave passed every gate. */
@@ -12,6 +16,12 @@ public enum EventReason {
     ROLLOUT_HELD("RolloutHeld", false),
     /** The rollout continues after its hold. */
     ROLLOUT_PROMOTED("RolloutPromoted", false),
+    /** The annotation that promotes names another revision. */
+    PROMOTION_IGNORED("PromotionIgnored", true),
+    /** A user aborted the rollout, and it returns to the stable revision. */
+    ROLLOUT_ABORTED("RolloutAborted", false),
+    /** The annotation that aborts names another revision, or there is no way back. */
+    ABORT_REFUSED("AbortRefused", true),
     /** The whole network runs the new revision and passed its gates. */
     ROLLOUT_COMPLETE("RolloutComplete", false),
     /** The spec changed before the rollout was done. */

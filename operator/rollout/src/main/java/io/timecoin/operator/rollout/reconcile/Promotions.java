@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.crds.v1alpha1.spec.Promotion;
+import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.HoldStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
@@ -20,6 +23,26 @@ public final class Promotions {
 
     private Promotions() {}
 
+    /** Whether a rollout to the desired revision holds at its canaries, if it uses this strategy. */
+    public static boolean isRequired(ReconcileContext context, RolloutStrategy strategy) {
+        RolloutSpec spec = context.input().spec().rollout();
+        boolean isWanted =
+                spec.promotion() == Promotion.MANUAL || spec.soak().duration().isPositive();
+        return isWanted
+                && spec.canary() > 0
+                && strategy != RolloutStrategy.ALL_AT_ONCE
+                && context.stable().isPresent()
+                && !context.isRevert();
+    }
+
+    /** Whether the rollout in progress must stay within its canaries: it holds at them, or will. */
+    public static boolean isAwaited(ReconcileContext context) {
+        HoldStatus hold = context.current().hold();
+        return !context.isRollback()
+                && (hold == null || hold.promotedAt() == null)
+                && isRequired(context, context.limits().strategy());
+    }
+
     /** The hold of a rollout, while it lasts. */
     public static Optional<HoldStatus> hold(RolloutStatus rollout) {
         return Optional.ofNullable(rollout.hold())
@@ -37,7 +60,11 @@ public final class Promotions {
     /** Whether a network's annotations promote this rollout. */
     public static boolean isPromoted(RolloutStatus rollout, Map<String, String> annotations) {
         String value = annotations.getOrDefault(ANNOTATION, "");
-        return !value.equals(rollout.stalePromotion())
-                && (value.equals(rollout.revision()) || value.startsWith(rollout.revision() + "@"));
+        return !value.equals(rollout.stalePromotion()) && names(rollout, value);
+    }
+
+    /** Whether the value of this annotation, or of that of {@link Aborts}, names the rollout's revision. */
+    public static boolean names(RolloutStatus rollout, String value) {
+        return value.equals(rollout.revision()) || value.startsWith(rollout.revision() + "@");
     }
 }

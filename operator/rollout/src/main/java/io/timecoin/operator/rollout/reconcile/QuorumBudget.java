@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 
 /** Decides which masternodes may restart now: never more live voters than the quorum can tolerate losing. */
 public final class QuorumBudget {
+    /** The end of a message about a wait for masternodes that are down, which has no deadline. */
+    public static final String ADVICE =
+            "; bring them back, remove them from the spec, or abort if the change keeps them down";
+
     /** An upper bound for a restart, even on a slow host. No voter is stopped when a block is due sooner. */
     private static final Duration RESTART_TIME = Duration.ofSeconds(30);
 
@@ -25,7 +29,7 @@ public final class QuorumBudget {
      */
     public static List<Masternode> allowed(ReconcileContext context, List<Masternode> pending) {
         Network network = context.network();
-        int spare = isBlockDue(context) ? 0 : network.live() - network.quorum().votes();
+        int spare = isBlockDue(context) ? 0 : Scopes.current(context).budget(network);
         List<Masternode> allowed = new ArrayList<>();
         for (Masternode masternode : pending) {
             if (network.isFreeToReplace(masternode)) {
@@ -89,6 +93,15 @@ public final class QuorumBudget {
                                 network.quorum().members(),
                                 network.quorum().votes());
         return others.isEmpty() ? live : live + "; " + MessageText.abbreviate(others);
+    }
+
+    /** Describes a quorum that can tolerate losing no voter, and what to do about it. */
+    public static String describeShortage(Network network) {
+        boolean areOwnLive = network.count(NodeLiveness.LIVE) == network.seatsHeld();
+        return describe(network)
+                + (areOwnLive && network.isShared()
+                        ? "; ask their owners to bring them back"
+                        : ADVICE);
     }
 
     /** Describes a lost quorum, and what to do about it. */

@@ -2,13 +2,16 @@ package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.gates.GateReport;
+import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,10 +26,12 @@ import java.util.function.UnaryOperator;
 public final class ReconcileContext {
     private final ReconcileInput input;
     private final List<RolloutRecord> history;
+    private final List<Masternode> dropped;
     private final List<Action> actions = new ArrayList<>();
     private final List<RolloutEvent> events = new ArrayList<>();
     private Optional<RolloutStatus> rollout;
     private Optional<Revision> stable;
+    private RevisionFields stableFields;
     private Optional<String> failedRevision;
     private List<List<String>> plan = List.of();
     private Optional<GateReport> gates = Optional.empty();
@@ -37,12 +42,25 @@ public final class ReconcileContext {
     public ReconcileContext(ReconcileInput input) {
         TimeNetworkStatus status = input.previous();
         this.input = input;
+        this.dropped = Removals.dropped(input);
         this.history = new ArrayList<>(status.history());
         this.rollout = Optional.ofNullable(status.rollout());
         this.stable =
                 Optional.ofNullable(status.stable())
                         .map(known -> Revision.of(known.revision(), known.image()));
         this.failedRevision = Optional.ofNullable(status.failedRevision());
+        this.stableFields =
+                Optional.ofNullable(status.stable())
+                        .map(RevisionFields::of)
+                        .filter(RevisionFields::isKnown)
+                        .or(() -> stable.map(known -> fieldsOf(known, input)))
+                        .orElse(RevisionFields.UNKNOWN);
+    }
+
+    private static RevisionFields fieldsOf(Revision revision, ReconcileInput input) {
+        return revision.id().equals(input.desired().id())
+                ? RevisionFields.of(input.spec())
+                : RevisionFields.UNKNOWN;
     }
 
     public ReconcileInput input() {
@@ -83,14 +101,85 @@ public final class ReconcileContext {
         String desired = input.desired().id();
         boolean failedBefore = failedRevision.filter(desired::equals).isPresent();
         boolean isStable = stable.filter(now -> now.id().equals(desired)).isPresent();
+        List<String> unrevertable = unrevertable(desired);
         boolean everywhere =
-                network().masternodes().stream().allMatch(one -> one.isAssigned(desired));
+                network().masternodes().stream()
+                        .allMatch(one ->
+                                one.isAssigned(desired)
+                                        || isDropped(one)
+                                        || unrevertable.contains(one.name()));
         return !failedBefore && !(isStable && everywhere);
     }
 
     /** Returns the last revision that passed every gate on the whole network. */
     public Optional<Revision> stable() {
         return stable;
+    }
+
+    /** Returns the fields of the stable revision. Those of an older release's are known once the spec names it. */
+    public RevisionFields stableFields() {
+        return stableFields;
+    }
+
+    /** Whether the stable revision has a template for this pool; assumed while its fields are unknown. */
+    public boolean stableHasPool(String pool) {
+        RevisionFields fields = stableFields();
+        return !fields.isKnown() || fields.hasPool(pool);
+    }
+
+    /** Names the masternodes that cannot move to a revision, because it is the stable one and their pool is newer. */
+    public List<String> unrevertable(String target) {
+        if (stable.filter(known -> known.id().equals(target)).isEmpty()) {
+            return List.of();
+        }
+        return network()
+                .masternodes(one -> !one.hasTemplateOf(target) && !stableHasPool(one.pool()))
+                .stream()
+                .map(Masternode::name)
+                .toList();
+    }
+
+    /**
+     * Whether the spec goes back: to the stable revision, or to an image that ran before it. The earlier image must be
+     * the only change, or come with the settings that it ran with, so that no untested change travels with it.
+     */
+    public boolean isRevert() {
+        return stable.filter(
+                        known -> known.id().equals(input.desired().id()) || isEarlierThan(known))
+                .isPresent();
+    }
+
+    private boolean isEarlierThan(Revision current) {
+        Revision desired = input.desired();
+        List<RolloutRecord> completed =
+                history.reversed().stream()
+                        .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE)
+                        .toList();
+        List<String> images = completed.stream().map(RolloutRecord::image).toList();
+        int first = images.indexOf(desired.image());
+        return first >= 0
+                && first < images.indexOf(current.image())
+                && (completed.stream().anyMatch(ended -> ended.revision().equals(desired.id()))
+                        || Revision.of(input.spec(), current.image()).id().equals(current.id()));
+    }
+
+    /** Returns the masternodes that the spec has dropped and that will leave; see {@link Removals#dropped}. */
+    public List<Masternode> dropped() {
+        return dropped;
+    }
+
+    public boolean isDropped(Masternode masternode) {
+        return dropped.stream().anyMatch(one -> one.name().equals(masternode.name()));
+    }
+
+    /** Whether {@code rollout.paused} applies. It does not to the rollback after an abort. */
+    public boolean isPaused() {
+        return input.spec().rollout().paused() && !isAborting();
+    }
+
+    /** Whether the rollback after an abort is in progress. */
+    public boolean isAborting() {
+        return active().filter(known -> known.abortedAt() != null).isPresent();
     }
 
     /** Returns the revision that failed and is not retried. */
@@ -197,6 +286,7 @@ public final class ReconcileContext {
 
     public void stable(Revision next) {
         stable = Optional.of(next);
+        stableFields = fieldsOf(next, input);
         failedRevision = Optional.empty();
     }
 

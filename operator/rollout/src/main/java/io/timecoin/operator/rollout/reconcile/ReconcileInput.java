@@ -17,6 +17,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.ObservedSeats;
+import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
  * @param roster all masternodes, including those that join or leave
  * @param previous the stored status
  * @param hibernation the hibernation step; empty unless the network is hibernating, hibernated or resuming
+ * @param preflight by pool, the checks that have ended; empty on a platform that runs none
  * @param annotations the network's annotations, such as {@link #CONFIRMED_SIZE}
  */
 public record ReconcileInput(
@@ -49,6 +51,7 @@ public record ReconcileInput(
         ChainTracker chain,
         TimeNetworkStatus previous,
         Optional<HibernationStatus> hibernation,
+        Optional<Map<String, PreflightResult>> preflight,
         Map<String, String> annotations,
         Instant now) {
     /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
@@ -90,6 +93,7 @@ public record ReconcileInput(
                 hibernation.isPresent() ? chain.whileHibernated() : chain,
                 previous,
                 hibernation,
+                seen.preflight(),
                 Map.copyOf(requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of())),
                 now);
     }
@@ -155,8 +159,16 @@ public record ReconcileInput(
                 chain,
                 previous,
                 hibernation,
+                preflight,
                 annotations,
                 now);
+    }
+
+    /** Returns the scaling step that the stored status records for this masternode. */
+    public Optional<ScalingStep> scalingStep(Masternode masternode) {
+        return Optional.ofNullable(previous.scaling())
+                .filter(stored -> stored.masternode().equals(masternode.name()))
+                .map(ScalingStatus::step);
     }
 
     /** Whether all masternodes must be stopped. */

@@ -31,7 +31,7 @@ final class ConditionEvaluator {
             results.add(new VersionCondition(context, network).evaluate());
         }
         results.add(RolloutCondition.evaluate(context));
-        results.add(new ScalingCondition(context.input(), network).evaluate(scaling));
+        results.add(new ScalingCondition(context).evaluate(scaling));
         results.addAll(new SeatConditions(network).evaluate());
         HibernationConditions.ofMasternodes(context.hibernatedNodes()).ifPresent(results::add);
         results.add(health.degraded());

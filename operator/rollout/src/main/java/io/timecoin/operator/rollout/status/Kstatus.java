@@ -30,6 +30,7 @@ public final class Kstatus {
                     ConditionReason.ADMISSION_CLOSED,
                     ConditionReason.UNCONFIRMED,
                     ConditionReason.LEAVE_REFUSED,
+                    ConditionReason.REVISION_MISSING,
                     ConditionReason.COLLATERAL_MISSING);
 
     private Kstatus() {}

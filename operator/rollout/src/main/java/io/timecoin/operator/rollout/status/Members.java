@@ -3,12 +3,14 @@ package io.timecoin.operator.rollout.status;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +28,16 @@ final class Members {
     private Members() {}
 
     /** Returns the entries of {@code status.members}. */
-    static List<MemberStatus> of(Network network, String revision, Duration interval) {
+    static List<MemberStatus> of(ReconcileContext context) {
+        Network network = context.network();
+        String revision = context.input().desired().id();
+        Duration interval = context.input().blockInterval();
+        MemberTemplates templates = new MemberTemplates(context);
         boolean all = network.masternodes().size() <= FULL_LIST_LIMIT;
         return network
                 .masternodes(one -> all || !isHealthy(network, one, revision, interval))
                 .stream()
-                .map(one -> toStatus(network, one))
+                .map(one -> toStatus(network, one, templates))
                 .toList();
     }
 
@@ -151,7 +157,8 @@ final class Members {
                 .orElse(0L);
     }
 
-    private static MemberStatus toStatus(Network network, Masternode masternode) {
+    private static MemberStatus toStatus(
+            Network network, Masternode masternode, MemberTemplates templates) {
         Optional<NodeStatus> status = network.statusOf(masternode);
         return new MemberStatus(
                 masternode.name(),
@@ -167,6 +174,8 @@ final class Members {
                         .map(counts -> counts.completed() + "/" + counts.begun())
                         .orElse(null),
                 lastSigned(network, masternode),
-                MemberStates.of(network, masternode).orElse(null));
+                MemberStates.of(network, masternode).orElse(null),
+                status.flatMap(Builds::commitOf).orElse(null),
+                templates.of(masternode).orElse(null));
     }
 }

@@ -3,6 +3,8 @@ package io.timecoin.operator.rollout.status;
 import io.timecoin.crds.v1alpha1.status.HibernationStatus;
 import io.timecoin.crds.v1alpha1.status.HibernationStep;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.PreflightStatus;
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.Promotions;
@@ -23,7 +25,7 @@ final class Phases {
             return of(sleep.get().step());
         }
         boolean pending = context.active().isPresent() || context.isRolloutDue();
-        if (pending && context.input().spec().rollout().paused()) {
+        if (pending && context.isPaused()) {
             return Phase.PAUSED;
         }
         return context.unresolvedRollout()
@@ -61,19 +63,26 @@ final class Phases {
     static String summary(RolloutStatus rollout) {
         return switch (rollout.step()) {
             case UPGRADING ->
-                    "wave "
-                            + rollout.wave()
-                            + "/"
-                            + rollout.waves()
-                            + (Promotions.hold(rollout).isPresent() ? ", held" : "");
+                    isInPreflight(rollout)
+                            ? "preflight"
+                            : "wave "
+                                    + rollout.wave()
+                                    + "/"
+                                    + rollout.waves()
+                                    + (Promotions.hold(rollout).isPresent() ? ", held" : "");
             case FINAL_GATE -> "final gate";
             case ROLLING_BACK -> "rollback " + rollout.wave() + "/" + rollout.waves();
             case FINAL_GATE_OF_ROLLBACK -> "final gate of rollback";
             case PAUSED -> "paused";
             case COMPLETE -> "complete";
-            case ROLLED_BACK -> "rolled back";
+            case ROLLED_BACK -> rollout.abortedAt() == null ? "rolled back" : "aborted";
             case FAILED -> "failed";
         };
+    }
+
+    private static boolean isInPreflight(RolloutStatus rollout) {
+        PreflightStatus preflight = rollout.preflight();
+        return preflight != null && preflight.step() == PreflightStep.RUNNING;
     }
 
     /** Summarizes the scaling step and what it waits for. */

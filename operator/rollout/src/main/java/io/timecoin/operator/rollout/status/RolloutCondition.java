@@ -4,9 +4,13 @@ import static io.timecoin.operator.rollout.status.ConditionResult.no;
 import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.RolloutText;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -25,7 +29,7 @@ final class RolloutCondition {
                         no(
                                 ConditionType.ROLLOUT_COMPLETE,
                                 reason(rollout, context.waitReason()),
-                                message(rollout)));
+                                message(rollout) + unrevertable(context, rollout)));
     }
 
     private static ConditionResult ofIdle(ReconcileContext context) {
@@ -73,18 +77,33 @@ final class RolloutCondition {
     }
 
     private static String message(RolloutStatus rollout) {
-        String failure = Objects.requireNonNullElse(rollout.failure(), "");
         String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
         return switch (rollout.step()) {
-            case UPGRADING, FINAL_GATE -> Phases.summary(rollout) + ": " + waitingFor;
+            case UPGRADING, FINAL_GATE ->
+                    Phases.summary(rollout)
+                            + (Promotions.hold(rollout).isPresent() ? ": waiting for " : ": ")
+                            + waitingFor;
             case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
-                    "%s: %s; %s failed: %s"
+                    "%s: %s; %s"
                             .formatted(
-                                    Phases.summary(rollout), waitingFor, rollout.image(), failure);
+                                    Phases.summary(rollout),
+                                    waitingFor,
+                                    RolloutText.failure(rollout));
             case PAUSED, FAILED ->
-                    "%s failed: %s; change the spec, or set rollout.restartAt to retry"
-                            .formatted(rollout.image(), failure);
-            case ROLLED_BACK, COMPLETE -> rollout.image() + " failed: " + failure;
+                    RolloutText.failure(rollout)
+                            + "; change the spec, or set rollout.restartAt to retry";
+            case ROLLED_BACK, COMPLETE ->
+                    RolloutText.failure(rollout)
+                            + "; the spec still holds the change: correct or revert it";
         };
+    }
+
+    private static String unrevertable(ReconcileContext context, RolloutStatus rollout) {
+        List<String> names =
+                context.stable().map(stable -> context.unrevertable(stable.id())).orElse(List.of());
+        return names.isEmpty() || rollout.step() != RolloutStep.ROLLED_BACK
+                ? ""
+                : "; it still runs on %s, whose pool the stable revision lacks"
+                        .formatted(MessageText.abbreviate(names));
     }
 }

@@ -3,7 +3,6 @@ package io.timecoin.operator.rollout.status;
 import static io.timecoin.operator.rollout.status.ConditionResult.no;
 import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
-import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.network.Network;
@@ -11,14 +10,21 @@ import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
 import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.text.MessageText;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Evaluates {@code Scaled}. */
-record ScalingCondition(ReconcileInput input, Network network) {
+record ScalingCondition(ReconcileContext context, ReconcileInput input, Network network) {
     private static final ConditionType TYPE = ConditionType.SCALED;
+
+    ScalingCondition(ReconcileContext context) {
+        this(context, context.input(), context.network());
+    }
 
     ConditionResult evaluate(Optional<ScalingStatus> scaling) {
         List<String> differences = differences();
@@ -27,7 +33,11 @@ record ScalingCondition(ReconcileInput input, Network network) {
                 && (scaling.isEmpty() || Departures.refusal(input).isPresent())) {
             return deregistered();
         }
-        if (scaling.isPresent()) {
+        // A step that waits for the rollout must not hide the confirmation that the rollout may
+        // need.
+        boolean needsConfirmation =
+                context.active().isPresent() && input.confirmationRequest().isPresent();
+        if (scaling.isPresent() && !needsConfirmation) {
             return no(TYPE, scalingReason(scaling.get()), Phases.summary(scaling.get()));
         }
         if (differences.isEmpty() && seating.isPresent()) {
@@ -53,7 +63,9 @@ record ScalingCondition(ReconcileInput input, Network network) {
                     "%s; a chain needs %d voters, so add or endorse another first"
                             .formatted(MessageText.abbreviate(differences), Departures.MIN_VOTERS));
         }
-        return no(TYPE, ConditionReason.SCALING, MessageText.abbreviate(differences));
+        String pause =
+                context.isPaused() ? "; waiting for spec.rollout.paused to become false" : "";
+        return no(TYPE, ConditionReason.SCALING, MessageText.abbreviate(differences) + pause);
     }
 
     /** Evaluates {@code spec.deregistered}, when that is refused or no masternode is leaving. */
@@ -76,6 +88,16 @@ record ScalingCondition(ReconcileInput input, Network network) {
     }
 
     private ConditionReason scalingReason(ScalingStatus scaling) {
+        boolean hasNoRevision =
+                context.active().isEmpty()
+                        && !context.isRolloutDue()
+                        && input.roster().joining().stream()
+                                .anyMatch(one ->
+                                        one.name().equals(scaling.masternode())
+                                                && !context.stableHasPool(one.pool()));
+        if (hasNoRevision) {
+            return ConditionReason.REVISION_MISSING;
+        }
         boolean lacksCoins =
                 input.registrations()
                         .blocker(scaling.masternode())
@@ -86,30 +108,47 @@ record ScalingCondition(ReconcileInput input, Network network) {
                 : ConditionReason.SCALING;
     }
 
+    /** Returns the size that the spec asks for, by pool, for the pools that have another. It is 0 for a dropped pool. */
+    private Map<String, Integer> wrongSizes() {
+        Map<String, Integer> wanted = new LinkedHashMap<>();
+        input.spec().masternodes().forEach(pool -> wanted.put(pool.name(), pool.replicas()));
+        network.masternodes().forEach(one -> wanted.putIfAbsent(one.pool(), 0));
+        wanted.entrySet().removeIf(pool -> size(pool.getKey()) == pool.getValue());
+        return wanted;
+    }
+
     private List<String> differences() {
-        return input.spec().masternodes().stream()
-                .filter(pool -> size(pool) != pool.replicas())
+        return wrongSizes().entrySet().stream()
                 .map(pool ->
                         "pool %s has %s, the spec asks for %d"
                                 .formatted(
-                                        pool.name(),
-                                        MessageText.count(size(pool), "masternode"),
-                                        pool.replicas()))
+                                        pool.getKey(),
+                                        MessageText.count(size(pool.getKey()), "masternode"),
+                                        pool.getValue()))
                 .toList();
     }
 
-    private int size(MasternodePool pool) {
-        return network.masternodes(one -> one.pool().equals(pool.name())).size();
+    private int size(String pool) {
+        return network.masternodes(one -> one.pool().equals(pool)).size();
     }
 
     /** Explains why the admission rule prevents a pool from reaching its replica count. */
     private Optional<String> refusal() {
         return input.spec().masternodes().stream()
-                .filter(pool -> size(pool) != pool.replicas())
+                .filter(pool -> size(pool.name()) != pool.replicas())
                 .flatMap(pool ->
                         AdmissionPolicy.refusal(
-                                input.spec().chain(), pool.tier(), size(pool) < pool.replicas())
+                                input.spec().chain(),
+                                pool.tier(),
+                                size(pool.name()) < pool.replicas())
                                 .stream())
-                .findFirst();
+                .findFirst()
+                .or(() ->
+                        input.roster().leaving().stream()
+                                .flatMap(one ->
+                                        AdmissionPolicy.refusal(
+                                                input.spec().chain(), one.tier(), false)
+                                                .stream())
+                                .findFirst());
     }
 }

@@ -55,16 +55,15 @@ public final class StatusBuilder {
                         .stable(
                                 context.stable()
                                         .map(stable ->
-                                                new StableRevision(stable.id(), stable.image()))
+                                                new StableRevision(
+                                                        stable.id(),
+                                                        stable.image(),
+                                                        context.stableFields().hashes()))
                                         .orElse(null))
                         .plan(numbered(context.plan()))
                         .failedRevision(context.failedRevision().orElse(null))
                         .history(context.history())
-                        .members(
-                                Members.of(
-                                        network,
-                                        context.input().desired().id(),
-                                        context.input().blockInterval()))
+                        .members(Members.of(context))
                         .conditions(
                                 ConditionEvaluator.evaluate(context, scaling, matrix, generation))
                         .build();

@@ -5,6 +5,7 @@ import static io.timecoin.operator.rollout.status.ConditionResult.unknown;
 import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
@@ -41,9 +42,32 @@ record VersionCondition(ReconcileContext context, Network network) {
                         .toList();
         return switch (byVersion.size()) {
             case 0 -> unknown(type, ConditionReason.NO_ANSWER, "no masternode answers");
-            case 1 -> yes(type, ConditionReason.AS_EXPECTED, lines.getFirst());
+            case 1 ->
+                    mixedBuilds()
+                            .map(builds -> no(type, ConditionReason.VERSION_SKEW, builds))
+                            .orElseGet(
+                                    () -> yes(type, ConditionReason.AS_EXPECTED, lines.getFirst()));
             default -> no(type, ConditionReason.VERSION_SKEW, String.join("; ", lines));
         };
+    }
+
+    /** Compares only masternodes that run one image: a canary on another one differs by intent. */
+    private Optional<String> mixedBuilds() {
+        Map<String, List<Masternode>> byImage = new TreeMap<>();
+        for (Masternode masternode : network.masternodes()) {
+            imageOf(masternode)
+                    .ifPresent(revision ->
+                            byImage.computeIfAbsent(revision.image(), _ -> new ArrayList<>())
+                                    .add(masternode));
+        }
+        return byImage.entrySet().stream()
+                .flatMap(image ->
+                        Builds.mismatch(network, image.getValue())
+                                .map(builds ->
+                                        "%s is not one build: %s; pin the image by its digest"
+                                                .formatted(image.getKey(), builds))
+                                .stream())
+                .findFirst();
     }
 
     /** Describes the masternodes whose reported version does not match the tag of their image. */

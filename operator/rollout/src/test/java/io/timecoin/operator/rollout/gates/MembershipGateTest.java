@@ -6,7 +6,8 @@ import org.junit.jupiter.api.Test;
 class MembershipGateTest extends GateFixture {
     @Test
     void failsIfNodesDisagreeOnTheActiveCount() {
-        editStatus("silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 3));
+        editStatus(
+                "silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 3));
 
         assertFails("membership: silver-0 counts 3 active masternodes, gold-0 counts 4");
     }

@@ -42,7 +42,7 @@ class PlannerTest {
     void wavesAreAsWideAsQuorumAllows(int masternodes, String widths) {
         Network network = look(gold(masternodes));
 
-        List<List<String>> waves = Planner.plan(network, NEW, PARALLEL);
+        List<List<String>> waves = Planner.plan(network, RolloutScope.of(NEW), PARALLEL);
 
         assertThat(widths(waves)).isEqualTo(widths);
         assertThat(waves.stream().flatMap(List::stream).distinct()).hasSize(masternodes);
@@ -65,7 +65,7 @@ class PlannerTest {
         Network network = look(gold(masternodes));
 
         List<List<String>> waves =
-                Planner.plan(network, NEW, limits(RolloutStrategy.PARALLEL, most));
+                Planner.plan(network, RolloutScope.of(NEW), limits(RolloutStrategy.PARALLEL, most));
 
         assertThat(widths(waves)).isEqualTo(widths);
     }
@@ -89,7 +89,7 @@ class PlannerTest {
                         Optional.of(reserve),
                         0);
 
-        assertThat(widths(Planner.plan(network, NEW, limits))).isEqualTo(widths);
+        assertThat(widths(Planner.plan(network, RolloutScope.of(NEW), limits))).isEqualTo(widths);
     }
 
     @ParameterizedTest
@@ -111,13 +111,16 @@ class PlannerTest {
                         Optional.empty(),
                         canary);
 
-        assertThat(widths(Planner.plan(network, NEW, limits))).isEqualTo(widths);
+        assertThat(widths(Planner.plan(network, RolloutScope.of(NEW), limits))).isEqualTo(widths);
     }
 
     @Test
     void oneByOneTakesOneHoweverLargeTheNetwork() {
         List<List<String>> waves =
-                Planner.plan(look(gold(30)), NEW, limits(RolloutStrategy.ONE_BY_ONE, "Quorum"));
+                Planner.plan(
+                        look(gold(30)),
+                        RolloutScope.of(NEW),
+                        limits(RolloutStrategy.ONE_BY_ONE, "Quorum"));
 
         assertThat(waves).hasSize(30).allMatch(wave -> wave.size() == 1);
     }
@@ -125,7 +128,10 @@ class PlannerTest {
     @Test
     void allAtOnceTakesEverybody() {
         List<List<String>> waves =
-                Planner.plan(look(gold(7)), NEW, limits(RolloutStrategy.ALL_AT_ONCE, "Quorum"));
+                Planner.plan(
+                        look(gold(7)),
+                        RolloutScope.of(NEW),
+                        limits(RolloutStrategy.ALL_AT_ONCE, "Quorum"));
 
         assertThat(widths(waves)).isEqualTo("7");
     }
@@ -138,7 +144,7 @@ class PlannerTest {
         network.add("silver-0", "silver", Tier.SILVER, Optional.empty());
         network.add("bronze-0", "bronze", Tier.BRONZE, Optional.empty());
 
-        assertThat(Planner.plan(look(started(network)), NEW, PARALLEL))
+        assertThat(Planner.plan(look(started(network)), RolloutScope.of(NEW), PARALLEL))
                 .containsExactly(
                         List.of("free-0"),
                         List.of("bronze-0"),
@@ -154,7 +160,7 @@ class PlannerTest {
             network.add("gold-" + i, "gold", Tier.GOLD, Optional.of(zones[i]));
         }
 
-        assertThat(Planner.plan(look(started(network)), NEW, PARALLEL))
+        assertThat(Planner.plan(look(started(network)), RolloutScope.of(NEW), PARALLEL))
                 .containsExactly(
                         List.of("gold-0", "gold-2"),
                         List.of("gold-1", "gold-3"),
@@ -167,7 +173,7 @@ class PlannerTest {
         network.stop("gold-7");
         network.stop("gold-8");
 
-        List<List<String>> waves = Planner.plan(look(network), NEW, PARALLEL);
+        List<List<String>> waves = Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL);
 
         assertThat(waves.getFirst()).containsExactly("gold-7", "gold-8", "gold-0");
         assertThat(widths(waves)).isEqualTo("3,3,3,1");
@@ -178,7 +184,8 @@ class PlannerTest {
         FakeNetwork network = gold(4);
         network.stop("gold-2");
 
-        assertThat(Planner.plan(look(network), NEW, PARALLEL).getFirst()).containsExactly("gold-2");
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
+                .containsExactly("gold-2");
     }
 
     @Test
@@ -187,7 +194,8 @@ class PlannerTest {
         network.assign("gold-2", NEW);
         network.stop("gold-2");
 
-        assertThat(Planner.plan(look(network), NEW, PARALLEL).getFirst()).isEmpty();
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
+                .isEmpty();
     }
 
     @Test
@@ -195,7 +203,8 @@ class PlannerTest {
         FakeNetwork network = gold(7);
         network.assign("gold-0", NEW);
 
-        assertThat(Planner.plan(look(network), NEW, PARALLEL).getFirst()).containsExactly("gold-1");
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
+                .containsExactly("gold-1");
     }
 
     @Test
@@ -203,7 +212,8 @@ class PlannerTest {
         FakeNetwork network = gold(4);
         network.names().forEach(name -> network.hide(name, true));
 
-        assertThat(Planner.plan(look(network), NEW, PARALLEL).getFirst()).isEmpty();
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
+                .isEmpty();
     }
 
     @Test
@@ -211,12 +221,13 @@ class PlannerTest {
         FakeNetwork network = gold(4);
         network.hide("gold-3", true);
 
-        assertThat(Planner.plan(look(network), NEW, PARALLEL).getFirst()).containsExactly("gold-3");
+        assertThat(Planner.plan(look(network), RolloutScope.of(NEW), PARALLEL).getFirst())
+                .containsExactly("gold-3");
     }
 
     @Test
     void aNetworkThatIsThereHasNoWaves() {
-        assertThat(Planner.plan(look(gold(4)), OLD, PARALLEL)).isEmpty();
+        assertThat(Planner.plan(look(gold(4)), RolloutScope.of(OLD), PARALLEL)).isEmpty();
     }
 
     private static WaveLimits limits(RolloutStrategy strategy, String most) {

@@ -105,6 +105,34 @@ class CanaryHoldTest {
     }
 
     @Test
+    void anEditOfAnotherPoolKeepsTheCanary() {
+        Scenario scenario = held(holding(FOUR, "0s", "Manual")).comparingTemplates();
+
+        scenario.edit(tree -> tree.withObject("/masternodes/0/labels").put("ticket", "1"))
+                .run(Duration.ofSeconds(30));
+
+        assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
+        assertThat(scenario.rollout().upgrading()).containsExactly("free-0");
+        assertThat(scenario.network.names())
+                .filteredOn(name -> scenario.network.starts(name) > 1)
+                .containsExactly("free-0");
+    }
+
+    @Test
+    void anEarlierImageDoesNotCarryAnotherChangePastTheCanary() {
+        Scenario scenario = held(holding(FOUR, "0s", "Manual"));
+        promote(scenario).runUntil(RolloutStep.COMPLETE);
+
+        scenario.edit(tree ->
+                        tree.put("image", OLD)
+                                .withObject("/masternodes/0/labels")
+                                .put("ticket", "1"))
+                .run(Duration.ofMinutes(1));
+
+        assertThat(upgraded(scenario)).containsExactly("free-0");
+    }
+
+    @Test
     void aRolloutOnAHaltedChainDoesNotHold() {
         Scenario scenario = Scenario.running(holding(FOUR, "1h", "Manual"));
         scenario.network.names().forEach(scenario.network::stop);
@@ -120,6 +148,25 @@ class CanaryHoldTest {
         Scenario scenario = held(holding(RpcPoolTest.withRpcPool("Closed", 3), "0s", "Manual"));
 
         assertThat(upgraded(scenario)).containsExactlyInAnyOrder("free-0", "rpc-0");
+    }
+
+    @Test
+    void anRpcNodeIsTheCanaryIfTheOnlyChangedVoterIsDown() {
+        Scenario scenario =
+                Scenario.running(holding(RpcPoolTest.withRpcPool("Closed", 2), "0s", "Manual"))
+                        .comparingTemplates();
+        scenario.network.breakHost("gold-0", true);
+        scenario.run(Duration.ofSeconds(5));
+
+        scenario.edit(tree ->
+                List.of(0, 4)
+                        .forEach(pool ->
+                                tree.withObject("/masternodes/" + pool + "/labels")
+                                        .put("ticket", "1")));
+        scenario.run(Duration.ofSeconds(30));
+
+        assertThat(upgraded(scenario)).containsExactlyInAnyOrder("gold-0", "rpc-0");
+        assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
     }
 
     @Test
@@ -183,7 +230,7 @@ class CanaryHoldTest {
         assertThat(plan.estimate().orElseThrow().time()).isGreaterThan(Duration.ofHours(1));
     }
 
-    private static TimeNetworkSpec holding(TimeNetworkSpec spec, String soak, String promotion) {
+    static TimeNetworkSpec holding(TimeNetworkSpec spec, String soak, String promotion) {
         return Networks.withRollout(
                 spec,
                 rollout ->

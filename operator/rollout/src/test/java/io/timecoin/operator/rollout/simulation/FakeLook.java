@@ -1,7 +1,9 @@
 package io.timecoin.operator.rollout.simulation;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
+import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -60,7 +62,7 @@ record FakeLook(
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
         }
-        return new Health.Answered(status(node), now, node.instance());
+        return new Health.Answered(withCommit(status(node), node.commit), now, node.instance());
     }
 
     private NodeStatus status(FakeNode node) {
@@ -91,6 +93,13 @@ record FakeLook(
                                                 node.nodeId, node.ownName(), now, 1))
                                 : List.of())
                 .withSeats(seats(node));
+    }
+
+    private static NodeStatus withCommit(NodeStatus status, String commit) {
+        return commit.isEmpty()
+                ? status
+                : StatusCodec.parse(
+                        ((ObjectNode) StatusCodec.toTree(status)).put("commit", commit).toString());
     }
 
     /** Only voters receive standbys' heartbeats. Without motions, the nodes simulate a release that reports no seats. */

@@ -10,6 +10,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,6 +193,10 @@ public final class FakeNetwork {
         nodes.values().stream()
                 .filter(node -> node.pool.equals(pool))
                 .forEach(node -> node.alike = revisions);
+    }
+
+    Collection<FakeNode> nodes() {
+        return nodes.values();
     }
 
     /** How many times the masternode has started. */
@@ -377,7 +382,7 @@ public final class FakeNetwork {
         return synced.size() >= quorum().votes() ? synced : List.of();
     }
 
-    private FakeNode node(String name) {
+    FakeNode node(String name) {
         return Optional.ofNullable(nodes.get(name)).orElseThrow();
     }
 

@@ -21,6 +21,7 @@ final class FakeNode {
     String assigned = "";
     String running = "";
     String version = "";
+    String commit = "";
     Behaviour behaviour = Behaviour.GOOD;
     Instant startedAt = Instant.EPOCH;
     Instant upAt = Instant.MAX;

@@ -8,8 +8,10 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Decision;
+import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
@@ -17,7 +19,10 @@ import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +38,7 @@ public final class FakeOperator {
     private String storedJson = write(TimeNetworkStatus.builder().build());
     private TimeNetworkStatus stored = parse(storedJson);
     private int storedVersion;
+    private Optional<Function<String, Optional<PreflightResult>>> preflight = Optional.empty();
     private final List<RolloutEvent> events = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
@@ -50,8 +56,27 @@ public final class FakeOperator {
     /** The state that a leader read before deciding. */
     public record Read(TimeNetworkStatus status, int version, Observation observed, Instant now) {}
 
+    /** Makes this a platform that runs preflights. The function returns a pool's result once its check has ended. */
+    void runPreflights(Function<String, Optional<PreflightResult>> check) {
+        preflight = Optional.of(check);
+    }
+
     public Read read() {
-        return new Read(stored, storedVersion, network.observeThoseOf(owner), network.now());
+        Observation observed = network.observeThoseOf(owner);
+        return new Read(
+                stored,
+                storedVersion,
+                preflight.map(this::results).map(observed::withPreflight).orElse(observed),
+                network.now());
+    }
+
+    private Map<String, PreflightResult> results(
+            Function<String, Optional<PreflightResult>> check) {
+        Map<String, PreflightResult> results = new TreeMap<>();
+        Preflight.running(stored).stream()
+                .flatMap(running -> running.pools().stream())
+                .forEach(pool -> check.apply(pool).ifPresent(result -> results.put(pool, result)));
+        return results;
     }
 
     public Decision decide(TimeNetwork resource, Read read) {

@@ -43,7 +43,7 @@ class LeavingTest {
         assertThat(scenario.rollout().waitingFor())
                 .isEqualTo(
                         scenario.rollout().upgrading().getFirst()
-                                + " waits to stop until one more masternode is live");
+                                + " to stop, which it delays until one more masternode is live");
 
         scenario.network.names().forEach(name -> scenario.network.need(name, false));
         scenario.runUntil(RolloutStep.COMPLETE);

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.simulation;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -7,7 +8,9 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Drives a fake network and its operator in one-second steps. */
@@ -26,7 +30,9 @@ public final class Scenario {
 
     public final FakeNetwork network;
     public final FakeOperator operator;
+    final FakeRevisions revisions;
     private TimeNetworkSpec spec;
+    private boolean reportsEquivalence;
     private Map<String, String> annotations = Map.of();
 
     private Scenario(TimeNetworkSpec spec) {
@@ -37,6 +43,8 @@ public final class Scenario {
         prepare(spec, pool -> pool.tier() == Tier.NONE);
 
         operator = new FakeOperator(network);
+        revisions = new FakeRevisions(network);
+        revisions.store(spec, true);
         network.define(Revision.of(spec), Behaviour.GOOD);
     }
 
@@ -70,6 +78,24 @@ public final class Scenario {
         return scenario;
     }
 
+    /** Has the platform compare templates, so that only the pools that change restart. */
+    Scenario comparingTemplates() {
+        reportsEquivalence = true;
+        revisions.report();
+        return this;
+    }
+
+    /** Applies an edit of the spec whose revision is good. */
+    Scenario edit(Consumer<ObjectNode> change) {
+        return apply(Networks.edit(spec, change), Behaviour.GOOD);
+    }
+
+    /** Replaces all annotations. */
+    Scenario annotate(Map<String, String> all) {
+        annotations = Map.copyOf(all);
+        return this;
+    }
+
     /** Sets a pool's replicas. */
     public Scenario scale(int pool, int replicas) {
         return apply(
@@ -94,12 +120,10 @@ public final class Scenario {
     public Scenario apply(TimeNetworkSpec next, Behaviour behaviour) {
         spec = next;
         prepare(next, pool -> network.admitsMasternodes() || pool.tier() == Tier.NONE);
-        if (!Revision.of(next)
-                .id()
-                .equals(
-                        Optional.ofNullable(status().stable())
-                                .map(stable -> stable.revision())
-                                .orElse(""))) {
+        StableRevision stable = status().stable();
+        boolean isStable = stable != null && stable.revision().equals(Revision.of(next).id());
+        revisions.store(next, isStable);
+        if (!isStable) {
             network.define(Revision.of(next), behaviour);
         }
         return this;
@@ -127,8 +151,16 @@ public final class Scenario {
 
     /** Reconciles once, then advances one second. */
     public void tick() {
-        operator.step(resource());
+        reconcile();
         network.advance(TICK);
+    }
+
+    /** Reconciles once. */
+    Decision reconcile() {
+        if (reportsEquivalence) {
+            revisions.report();
+        }
+        return operator.step(resource());
     }
 
     /** The TimeNetwork with the current spec and annotations. */

@@ -94,7 +94,7 @@ class TwoOwnersTest {
         assertThat(rollout(annas).step()).isEqualTo(RolloutStep.UPGRADING);
         assertThat(rollout(annas).waitingFor())
                 .isEqualTo(
-                        "quorum: 4 of 6 masternodes live, needs 4; gold-0 of another owner (down), gold-1 of another owner (down)");
+                        "quorum: 4 of 6 masternodes live, needs 4; gold-0 of another owner (down), gold-1 of another owner (down); ask their owners to bring them back");
         assertNothingMissed();
     }
 

@@ -294,7 +294,8 @@ class UpgradeTest {
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).run(Duration.ofMinutes(30));
 
         assertThat(scenario.rollout().waitingFor())
-                .isEqualTo("quorum: 3 of 4 masternodes live, needs 3; gold-0 (down)");
+                .isEqualTo(
+                        "quorum: 3 of 4 masternodes live, needs 3; gold-0 (down); bring them back, remove them from the spec, or abort if the change keeps them down");
         assertThat(assigned(scenario, scenario.spec())).containsOnly("gold-0");
         assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
     }

@@ -21,6 +21,7 @@ import java.util.List;
  * @param stopped masternodes that would hibernate
  * @param held what must be done first
  * @param permanent effects that cannot be rolled back
+ * @param scalesFirst whether the scaling steps come before the waves
  */
 public record PlanReport(
         String network,
@@ -41,7 +42,8 @@ public record PlanReport(
         String durationFrom,
         List<String> held,
         List<String> permanent,
-        List<String> stopped) {
+        List<String> stopped,
+        boolean scalesFirst) {
 
     /**
      * Masternodes that restart together.
@@ -62,7 +64,7 @@ public record PlanReport(
     public static PlanReport refused(List<String> reasons) {
         return new PlanReport(
                 "", false, reasons, false, List.of(), "", "", "", List.of(), List.of(), List.of(),
-                List.of(), List.of(), List.of(), "", "", List.of(), List.of(), List.of());
+                List.of(), List.of(), List.of(), "", "", List.of(), List.of(), List.of(), false);
     }
 
     public static PlanReport of(ProposedChange change) {
@@ -99,7 +101,8 @@ public record PlanReport(
                         .orElse(""),
                 plan.held(),
                 plan.permanent(),
-                plan.stopped());
+                plan.stopped(),
+                plan.scalesFirst());
     }
 
     private static TimeSpan rounded(ChangePlan.Estimate estimate) {
@@ -125,8 +128,14 @@ public record PlanReport(
         names(lines, "restart", restarted);
         names(lines, "remove", removed);
         names(lines, "hibernate", stopped);
+        boolean isScalingFirst = scalesFirst && !waves.isEmpty();
+        if (isScalingFirst) {
+            scaling.forEach(step -> add(lines, "first", describe(step)));
+        }
         waves.forEach(wave -> add(lines, "wave " + wave.wave(), describe(wave)));
-        scaling.forEach(step -> add(lines, "then", describe(step)));
+        if (!isScalingFirst) {
+            scaling.forEach(step -> add(lines, "then", describe(step)));
+        }
         if (!duration.isEmpty()) {
             add(
                     lines,

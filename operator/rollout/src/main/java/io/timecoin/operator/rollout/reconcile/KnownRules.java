@@ -1,11 +1,10 @@
-package io.timecoin.operator.rollout;
+package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -37,7 +36,7 @@ public final class KnownRules {
     }
 
     /** Adds the newest known rule set to the history records of the running revisions. */
-    static void recordInHistory(ReconcileContext context) {
+    public static void recordInHistory(ReconcileContext context) {
         context.amendHistory(
                 past -> past.rules() == null ? withKnownRules(past, context.network()) : past);
     }

@@ -1,0 +1,128 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.crds.v1alpha1.status.ScalingStep;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.plan.RolloutScope;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.Removals;
+import io.timecoin.operator.rollout.reconcile.Replacements;
+import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Orders a rollout and the removal of voters, so that they never wait for each other (rollouts.md, Scaling).
+ *
+ * <ol>
+ *   <li>The removal, with the replacements that join before it, goes first: no live voter restarts meanwhile.
+ *   <li>It acts only while no wave is down or being checked, and such a wave has a deadline.
+ *   <li>If a step of it is overdue or needs the rollout, the waves continue within the budget that remains.
+ * </ol>
+ */
+final class RemovalOrder {
+    /** A registration or deregistration takes effect within this many blocks. */
+    private static final int BLOCKS_PER_STEP = 2;
+
+    private RemovalOrder() {}
+
+    /** Whether a masternode is to be removed, or a replacement has started, so that scaling does not wait for the end of a rollout. */
+    static boolean isPending(ReconcileContext context) {
+        return !context.dropped().isEmpty()
+                || !context.input().roster().gone().isEmpty()
+                || !Replacements.onChange(context).isEmpty()
+                || context.network().masternodes().stream()
+                        .anyMatch(one ->
+                                context.input()
+                                        .scalingStep(one)
+                                        .equals(Optional.of(ScalingStep.LEAVING)));
+    }
+
+    /** Describes the removal that the rollout in progress has to outlast; empty if there is none, and in a rollback. */
+    static Optional<String> awaited(ReconcileContext context) {
+        List<String> voters = droppedVoters(context);
+        boolean isUrgent =
+                context.isRollback()
+                        || context.current().onHaltedChain()
+                        || context.input().isHalted();
+        if (voters.isEmpty() || isUrgent || Replacements.waitForRollout(context)) {
+            return Optional.empty();
+        }
+        return Optional.of(describe(voters));
+    }
+
+    /** Describes the replacements that run the rollout's revision, and must join before it can be judged. */
+    static Optional<String> joiningCanaries(ReconcileContext context) {
+        List<String> names = Replacements.onChange(context).stream().map(Masternode::name).toList();
+        return names.isEmpty() || context.isRollback()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s to join, which the condition Scaled explains"
+                                .formatted(MessageText.abbreviate(names)));
+    }
+
+    /** Describes the deregistrations that use up the budget, even in a rollback. */
+    static Optional<String> underWay(ReconcileContext context) {
+        return context
+                .network()
+                .masternodes(one -> Removals.isUnderWay(context.input(), one))
+                .stream()
+                .findFirst()
+                .map(one -> describe(List.of(one.name())));
+    }
+
+    private static String describe(List<String> voters) {
+        return "the removal of %s, which the condition Scaled explains"
+                .formatted(MessageText.abbreviate(voters));
+    }
+
+    /** Like {@link #awaited}, but only while the removal makes progress, or has yet to begin. */
+    static Optional<String> goesFirst(ReconcileContext context) {
+        ReconcileInput input = context.input();
+        Duration patience =
+                input.blockInterval()
+                        .multipliedBy(BLOCKS_PER_STEP)
+                        .plus(input.spec().rollout().progressDeadline().duration());
+        ScalingStatus step = input.previous().scaling();
+        return awaited(context)
+                .filter(_ -> step == null || context.now().isBefore(step.since().plus(patience)));
+    }
+
+    static List<String> droppedVoters(ReconcileContext context) {
+        return context.dropped().stream()
+                .filter(context.network()::isVoter)
+                .map(Masternode::name)
+                .toList();
+    }
+
+    /** Whether the rollout has taken a voter down that is not back yet, or its gates are measuring. */
+    static boolean isWaveInFlight(ReconcileContext context) {
+        if (context.active().isEmpty()) {
+            return false;
+        }
+        Network network = context.network();
+        RolloutStatus rollout = context.current();
+        RolloutScope scope = Scopes.current(context);
+        Predicate<Masternode> isTouched =
+                one ->
+                        scope.runsChange(one)
+                                || network.liveness(one) == NodeLiveness.RESTARTING
+                                || (rollout.upgrading().contains(one.name())
+                                        && one.isAssigned(scope.target()));
+        return rollout.deadlineAt() != null
+                || network
+                        .masternodes(Scopes.gated(context, scope.target()).and(isTouched))
+                        .stream()
+                        .anyMatch(one ->
+                                network.isVoter(one)
+                                        && !network.isLive(one)
+                                        && !scope.excused().contains(one.name()));
+    }
+}

@@ -1,0 +1,55 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.operator.rollout.network.Builds;
+import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.plan.RolloutScope;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Replacements;
+import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import java.util.Optional;
+
+/** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
+final class RevisionFaults {
+    private RevisionFaults() {}
+
+    /** Returns the failure of the rollout in progress, if it has such a fault. */
+    static Optional<Transition> find(ReconcileContext context) {
+        return context.isRollback()
+                ? Optional.empty()
+                : mixedBuilds(context)
+                        .or(() -> failedReplacement(context))
+                        .map(Transition.Fail::new);
+    }
+
+    /** A rollout that starts a network or has to save it is better than none, so there {@code VersionsMatch} only warns. */
+    private static Optional<String> mixedBuilds(ReconcileContext context) {
+        if (context.stable().isEmpty() || context.current().onHaltedChain()) {
+            return Optional.empty();
+        }
+        RolloutScope scope = Scopes.current(context);
+        return Builds.mismatch(
+                        context.network(),
+                        context.network()
+                                .masternodes(
+                                        one -> one.runs(scope.target()) && scope.runsChange(one)))
+                .filter(_ -> !context.isRevert())
+                .map(builds ->
+                        "version: %s is not one build: %s; pin the image by its digest"
+                                .formatted(context.current().image(), builds));
+    }
+
+    /** A joining masternode is in no wave, and its sync has no deadline; but it must not keep crashing. */
+    private static Optional<String> failedReplacement(ReconcileContext context) {
+        return Replacements.onChange(context).stream()
+                .filter(one -> one.runs(context.target().id()) && one.isInCrashLoop())
+                .findFirst()
+                .map(one ->
+                        "version: %s is in a crash loop%s"
+                                .formatted(
+                                        one.name(),
+                                        one.container() instanceof ContainerState.Waiting waiting
+                                                ? waiting.detail()
+                                                : ""));
+    }
+}

@@ -1,0 +1,21 @@
+package io.timecoin.operator.rollout.network;
+
+/** The result of checking one pool's settings with the image of a rollout. */
+public sealed interface PreflightResult {
+    /** The image accepts the settings. */
+    record Passed() implements PreflightResult {}
+
+    /**
+     * No masternode of the pool could start.
+     *
+     * @param message the node's own configuration error, or why the image was not found; one line
+     */
+    record Failed(String message) implements PreflightResult {}
+
+    /**
+     * The check gave no verdict on the revision, for example because of a quota or an older image.
+     *
+     * @param reason one line
+     */
+    record Skipped(String reason) implements PreflightResult {}
+}

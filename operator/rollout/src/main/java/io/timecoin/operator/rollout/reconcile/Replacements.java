@@ -1,0 +1,67 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Revision;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the revision on which a joining masternode starts. That is the stable one, unless its pool is new. Then only
+ * the rollout's revision has a template for it, and it counts as one of the canaries.
+ */
+public final class Replacements {
+    private Replacements() {}
+
+    /** Returns the ID of the joiner's revision; empty while it cannot start. */
+    public static Optional<String> revisionFor(ReconcileContext context, Masternode joiner) {
+        if (context.stableHasPool(joiner.pool())) {
+            return context.stable().map(Revision::id);
+        }
+        return context.active()
+                .filter(rollout -> rollout.strategy() != null && !context.isRollback())
+                .filter(_ -> !Promotions.isAwaited(context) || hasCanarySlot(context, joiner))
+                .map(RolloutStatus::revision);
+    }
+
+    private static boolean hasCanarySlot(ReconcileContext context, Masternode joiner) {
+        List<String> excused = context.current().excused();
+        List<String> wave = context.current().upgrading();
+        Network network = context.network();
+        long others =
+                Stream.concat(
+                                onChange(context).stream(),
+                                network.masternodes(network::isRegistered).stream()
+                                        .filter(one ->
+                                                isOffStable(context, one)
+                                                        || wave.contains(one.name()))
+                                        .filter(one ->
+                                                network.isLive(one)
+                                                        || !excused.contains(one.name())))
+                        .count();
+        return isOffStable(context, joiner) || others < context.input().spec().rollout().canary();
+    }
+
+    /** Returns the joining masternodes that were started on a rollout's revision. */
+    public static List<Masternode> onChange(ReconcileContext context) {
+        return Removals.replacements(context.input()).stream()
+                .filter(one -> !context.stableHasPool(one.pool()) && isOffStable(context, one))
+                .toList();
+    }
+
+    /** Whether a removal has to wait, because the rollout does not let a replacement start yet. */
+    public static boolean waitForRollout(ReconcileContext context) {
+        return context.active().isPresent()
+                && Removals.replacements(context.input()).stream()
+                        .anyMatch(one -> revisionFor(context, one).isEmpty());
+    }
+
+    private static boolean isOffStable(ReconcileContext context, Masternode masternode) {
+        return masternode.assigned().isPresent()
+                && context.stable()
+                        .filter(stable -> masternode.hasTemplateOf(stable.id()))
+                        .isEmpty();
+    }
+}

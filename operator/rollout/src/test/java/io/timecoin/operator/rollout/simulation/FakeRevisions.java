@@ -1,0 +1,63 @@
+package io.timecoin.operator.rollout.simulation;
+
+import io.timecoin.crds.v1alpha1.spec.MasternodePool;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.operator.rollout.network.Revision;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The templates that a platform stores for each revision, and the equivalences that it reports from them. */
+final class FakeRevisions {
+    /** What the masternodes of a pool run. */
+    record Template(String image, Object settings) {}
+
+    private final FakeNetwork network;
+    private final Map<String, Map<String, Template>> templates = new HashMap<>();
+
+    FakeRevisions(FakeNetwork network) {
+        this.network = network;
+    }
+
+    /** Stores a spec's revision. A dropped pool that still has masternodes keeps its settings, with the new image. */
+    void store(TimeNetworkSpec spec, boolean isStable) {
+        Map<String, Template> pools =
+                templates.computeIfAbsent(Revision.of(spec).id(), _ -> new HashMap<>());
+        for (MasternodePool pool : spec.masternodes()) {
+            Object settings =
+                    List.of(pool.labels(), pool.env(), String.valueOf(spec.rollout().restartAt()));
+            pools.put(pool.name(), new Template(spec.image(), settings));
+        }
+        if (!isStable) {
+            network.nodes()
+                    .forEach(node ->
+                            assignedTo(node)
+                                    .ifPresent(old ->
+                                            pools.putIfAbsent(
+                                                    node.pool,
+                                                    new Template(spec.image(), old.settings()))));
+        }
+    }
+
+    Optional<Template> of(String revision, String pool) {
+        return Optional.ofNullable(templates.getOrDefault(revision, Map.of()).get(pool));
+    }
+
+    Optional<Template> assignedTo(FakeNode node) {
+        return of(node.assigned, node.pool);
+    }
+
+    /** Gives each masternode the revisions that are equivalent to its assigned one. */
+    void report() {
+        for (FakeNode node : network.nodes()) {
+            Optional<Template> own = assignedTo(node);
+            node.alike =
+                    templates.keySet().stream()
+                            .filter(revision ->
+                                    own.isPresent() && of(revision, node.pool).equals(own))
+                            .collect(Collectors.toSet());
+        }
+    }
+}

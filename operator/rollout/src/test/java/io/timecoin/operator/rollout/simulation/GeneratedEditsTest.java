@@ -1,0 +1,21 @@
+package io.timecoin.operator.rollout.simulation;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The {@link RolloutProperties} hold for generated sequences of edits, and each sequence reaches its spec. */
+class GeneratedEditsTest {
+    private static final int SEQUENCES_PER_SEED = 10;
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 10);
+
+    static IntStream sequences() {
+        return IntStream.range(0, SEQUENCES_PER_SEED * SEEDS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sequences")
+    void thePropertiesHold(int seed) {
+        new EditSequence(seed).run();
+    }
+}

@@ -1,0 +1,116 @@
+package io.timecoin.operator.rollout.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The check of the image and the settings before the first wave. */
+class PreflightTest {
+    private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
+    private static final String NEW = "time-node:1.1.0";
+    private static final PreflightResult REFUSED =
+            new PreflightResult.Failed("p2p.encryption: no such value");
+
+    @Test
+    void aRefusedSettingEndsTheRolloutAtOnceWithNoRestart() {
+        Scenario scenario = checkedBy(Optional.of(REFUSED));
+
+        Duration took = mistype(scenario).runUntil(RolloutStep.ROLLED_BACK);
+
+        assertThat(took).isEqualTo(Duration.ofSeconds(2));
+        assertThat(scenario.network.names()).allMatch(name -> scenario.network.starts(name) == 1);
+        assertThat(FailureTest.condition(scenario, "Stalled").getMessage())
+                .startsWith(
+                        "the change of masternodes[free].env.TIME_P2P_ENCRYPTION failed: preflight: pool free: p2p.encryption: no such value");
+    }
+
+    @Test
+    void onlyChangedPoolsAreChecked() {
+        Scenario scenario = checkedBy(Optional.of(new PreflightResult.Passed()));
+
+        mistype(scenario).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.told(EventReason.PREFLIGHT_PASSED))
+                .containsExactly("time-node:1.0.0 accepts the settings of free");
+    }
+
+    @Test
+    void aCheckWithoutAVerdictIsSkippedWithAWarning() {
+        Scenario scenario = checkedBy(Optional.of(new PreflightResult.Skipped("exceeded quota")));
+
+        scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.told(EventReason.PREFLIGHT_SKIPPED))
+                .singleElement()
+                .asString()
+                .contains("exceeded quota");
+    }
+
+    @Test
+    void aCheckThatNeverEndsDelaysTheWavesUntilItsTimeout() {
+        Scenario scenario = checkedBy(Optional.empty());
+
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(110));
+        assertThat(scenario.network.starts("free-0")).isEqualTo(1);
+
+        scenario.runUntil(RolloutStep.COMPLETE);
+        assertThat(scenario.told(EventReason.PREFLIGHT_SKIPPED))
+                .singleElement()
+                .asString()
+                .contains("no result within 2m");
+    }
+
+    @Test
+    void aRefusedEditLeavesTheCanaryOfAHeldRolloutRunning() {
+        Scenario scenario =
+                Scenario.running(CanaryHoldTest.holding(FOUR, "0s", "Manual")).comparingTemplates();
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(30));
+        scenario.operator.runPreflights(_ -> Optional.of(REFUSED));
+
+        mistype(scenario).runUntil(RolloutStep.PAUSED);
+
+        assertThat(scenario.network.starts("free-0")).isEqualTo(2);
+    }
+
+    @Test
+    void aHaltedChainHasNone() {
+        Scenario scenario = checkedBy(Optional.of(REFUSED));
+        scenario.network.names().forEach(scenario.network::stop);
+        scenario.run(Duration.ofMinutes(1));
+
+        scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.rollout().preflight()).isNull();
+    }
+
+    @Test
+    void aReturnToAnEarlierImageHasNone() {
+        Scenario scenario = checkedBy(Optional.of(new PreflightResult.Passed()));
+        scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        scenario.upgrade(FOUR.image(), Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.rollout().preflight()).isNull();
+    }
+
+    private static Scenario checkedBy(Optional<PreflightResult> result) {
+        Scenario scenario = Scenario.running(FOUR).comparingTemplates();
+        scenario.operator.runPreflights(_ -> result);
+        return scenario;
+    }
+
+    private static Scenario mistype(Scenario scenario) {
+        return scenario.edit(tree ->
+                tree.withArray("/masternodes/3/env")
+                        .addObject()
+                        .put("name", "TIME_P2P_ENCRYPTION")
+                        .put("value", "require"));
+    }
+}

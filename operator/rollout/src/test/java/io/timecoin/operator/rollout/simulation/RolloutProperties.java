@@ -1,0 +1,162 @@
+package io.timecoin.operator.rollout.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.simulation.FakeRevisions.Template;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks what holds for every reconcile, whatever is edited. It judges by the templates that the masternodes run. */
+final class RolloutProperties {
+    private record Before(Optional<Template> template, boolean wasLive, boolean wasStarted) {}
+
+    private final Scenario scenario;
+    private final FakeNetwork network;
+
+    /** Revisions that may spread: completed, promoted, a way back, or rolled out on a halted chain. */
+    private final Set<String> released = new HashSet<>();
+
+    /** Masternodes that got an unreleased change while they were down. */
+    private final Set<String> excepted = new HashSet<>();
+
+    private final List<String> restarts = new ArrayList<>();
+
+    RolloutProperties(Scenario scenario) {
+        this.scenario = scenario;
+        this.network = scenario.network;
+    }
+
+    /** Lets a revision spread beyond the canaries. */
+    void release(String revision) {
+        released.add(revision);
+    }
+
+    /** The masternodes that were assigned another revision, in order. */
+    List<String> restarts() {
+        return restarts;
+    }
+
+    /** Reconciles once, and checks the result. */
+    void reconcile() {
+        Map<String, Before> before = new HashMap<>();
+        for (FakeNode node : network.nodes()) {
+            before.put(
+                    node.name,
+                    new Before(
+                            scenario.revisions.assignedTo(node),
+                            node.isSynced(network.now()),
+                            !node.assigned.isEmpty()));
+        }
+        RolloutStep step = scenario.rollout().step();
+
+        List<Action> actions = scenario.reconcile().actions();
+
+        release(stable());
+        if (scenario.rollout().strategy() == RolloutStrategy.ALL_AT_ONCE) {
+            release(scenario.rollout().revision());
+        }
+        for (Action action : actions) {
+            if (action instanceof Action.Assign assign) {
+                restartsOnlyForItsOwnTemplate(
+                        assign, Objects.requireNonNull(before.get(assign.masternode())));
+            } else if (action instanceof Action.Deregister) {
+                noWaveIsDown();
+            }
+        }
+        onlyCanariesRunAnUnpromotedChange();
+        if (step != RolloutStep.ROLLED_BACK
+                && scenario.rollout().step() == RolloutStep.ROLLED_BACK) {
+            aRollbackEndsOnTheStableRevision();
+        }
+        assertThat(scenario.operator.violations()).isEmpty();
+    }
+
+    private void restartsOnlyForItsOwnTemplate(Action.Assign assign, Before before) {
+        Optional<Template> next = scenario.revisions.assignedTo(network.node(assign.masternode()));
+        assertThat(next).as("the template that %s assigns", assign).isPresent();
+        if (!before.wasStarted() || (assign.atOnce() && next.equals(before.template()))) {
+            return;
+        }
+        assertThat(next)
+                .as("%s restarts, so its template changed", assign.masternode())
+                .isNotEqualTo(before.template());
+        restarts.add(assign.masternode());
+        if (!before.wasLive()) {
+            excepted.add(assign.masternode());
+        }
+    }
+
+    private void noWaveIsDown() {
+        assertThat(network.nodes())
+                .filteredOn(node ->
+                        network.isMember(node.name)
+                                && scenario.rollout().upgrading().contains(node.name))
+                .filteredOn(node ->
+                        !scenario.rollout().excused().contains(node.name) && isWanted(node.name))
+                .filteredOn(
+                        node -> node.waitsToStop || (!node.hostBroken && !node.isUp(network.now())))
+                .extracting(node -> node.name)
+                .as("masternodes of a wave that are down during a deregistration")
+                .isEmpty();
+    }
+
+    private void onlyCanariesRunAnUnpromotedChange() {
+        excepted.removeIf(
+                name -> !network.names().contains(name) || !awaitsPromotion(network.node(name)));
+        List<String> voters =
+                network.nodes().stream()
+                        .filter(node ->
+                                node.tier != Tier.NONE
+                                        && awaitsPromotion(node)
+                                        && !excepted.contains(node.name))
+                        .filter(node -> network.isMember(node.name) || isWanted(node.name))
+                        .map(node -> node.name)
+                        .toList();
+        assertThat(voters)
+                .as("voters and joiners on an unpromoted change")
+                .hasSizeLessThanOrEqualTo(scenario.spec().rollout().canary());
+    }
+
+    private boolean awaitsPromotion(FakeNode node) {
+        Optional<Template> own = scenario.revisions.assignedTo(node);
+        return own.isPresent()
+                && released.stream()
+                        .noneMatch(
+                                revision -> scenario.revisions.of(revision, node.pool).equals(own));
+    }
+
+    /** A masternode that leaves, or whose pool is newer than the stable revision, has nothing to return to. */
+    private void aRollbackEndsOnTheStableRevision() {
+        for (FakeNode node : network.nodes()) {
+            Optional<Template> stable = scenario.revisions.of(stable(), node.pool);
+            if (network.isMember(node.name) && isWanted(node.name) && stable.isPresent()) {
+                assertThat(scenario.revisions.assignedTo(node))
+                        .as("%s after the rollback", node.name)
+                        .isEqualTo(stable);
+            }
+        }
+    }
+
+    boolean isWanted(String name) {
+        TimeNetworkSpec spec = scenario.spec();
+        return spec.masternodes().stream()
+                .anyMatch(pool ->
+                        spec.ordinals(pool)
+                                .anyMatch(ordinal -> name.equals(pool.name() + "-" + ordinal)));
+    }
+
+    private String stable() {
+        return Objects.requireNonNull(scenario.status().stable()).revision();
+    }
+}
