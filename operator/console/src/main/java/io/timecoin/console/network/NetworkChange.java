@@ -11,7 +11,7 @@ public enum NetworkChange {
     RESUME("resume"),
     /** Promotes a rollout that is held at its canaries. */
     PROMOTE("promote"),
-    /** Rolls back the last image change. */
+    /** Undoes a pending change, or else returns to the previous image. */
     ROLL_BACK("roll-back");
 
     private final String text;

@@ -9,15 +9,14 @@ import io.timecoin.cli.context.StateLock;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
-import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.platform.PreviousImage;
+import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.KnownRules;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.Rollbacks;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
@@ -77,7 +76,7 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
             case PAUSE -> manifests.withPaused(desired, true);
             case RESUME -> manifests.withPaused(desired, false);
             case PROMOTE -> manifests.withAnnotation(desired, Promotions.ANNOTATION, promotion());
-            case ROLL_BACK -> manifests.withImage(desired, previousImage(desired));
+            case ROLL_BACK -> rolledBack(manifests, desired);
         };
     }
 
@@ -88,20 +87,14 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
                 .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
     }
 
-    private String previousImage(TimeNetwork desired) {
-        String image = desired.getSpec().image();
-        TimeNetworkStatus status = network.status();
-        String target =
-                PreviousImage.of(status, image)
-                        .filter(previous -> !network.lacks(ImageReference.parse(previous)))
-                        .orElseThrow(() ->
-                                CommandException.notFound(
-                                        "no other image of a completed rollout is on this machine: there is"
-                                                + " nothing to go back to"));
-        Optional<String> refusal = KnownRules.refusal(status, target);
-        if (refusal.isPresent()) {
-            throw CommandException.failed(refusal.get());
-        }
-        return target;
+    private TimeNetwork rolledBack(ManifestLoader manifests, TimeNetwork desired) {
+        RollbackDecision.Accepted rollback = Rollbacks.decide(network, network.status());
+        TimeNetwork annotated =
+                rollback.abort()
+                        .map(value -> manifests.withAnnotation(desired, Aborts.ANNOTATION, value))
+                        .orElse(desired);
+        return rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE
+                ? manifests.withImage(annotated, rollback.image())
+                : annotated;
     }
 }

@@ -10,7 +10,9 @@ import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.timenet.local.process.ProcessStep;
 import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.local.state.DesiredState;
@@ -25,6 +27,7 @@ import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -214,10 +217,23 @@ public record LocalPlatform(
         Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
         kept.ifPresent(
                 image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
-        TimeNetwork wanted = kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        TimeNetwork withImage =
+                kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        TimeNetwork wanted =
+                pendingAbort(known, folder.status())
+                        .map(value -> manifests.withAnnotation(withImage, Aborts.ANNOTATION, value))
+                        .orElse(withImage);
         return fileEndorses || known.getSpec().endorse().isEmpty()
                 ? wanted
                 : manifests.withEndorsed(wanted, known.getSpec().endorse());
+    }
+
+    /** An abort outlasts its annotation only once the supervisor has seen it. */
+    private static Optional<String> pendingAbort(TimeNetwork known, TimeNetworkStatus status) {
+        Map<String, String> annotations = known.getMetadata().getAnnotations();
+        return Optional.ofNullable(status.rollout())
+                .filter(rollout -> Aborts.isPending(rollout, annotations))
+                .map(_ -> annotations.get(Aborts.ANNOTATION));
     }
 
     @Override

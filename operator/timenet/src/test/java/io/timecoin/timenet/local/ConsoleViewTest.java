@@ -8,12 +8,19 @@ import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
 import io.timecoin.console.network.NetworkChange;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
@@ -21,6 +28,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +38,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsoleViewTest {
     private static final String OLD = "time-node:1.0.0";
 
-    @Test
-    void aRollbackToAnImageThatWouldHaltIsRefused(@TempDir Path scratch) throws IOException {
+    private final CliContext context;
+    private final NetworkFolder folder;
+    private final ConsoleView view;
+
+    ConsoleViewTest(@TempDir Path scratch) throws IOException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        CliContext context =
+        context =
                 new CliContext(
                         new Directories(scratch.resolve("state"), scratch.resolve("data")),
                         Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -41,9 +52,34 @@ class ConsoleViewTest {
                         Clock.systemUTC(),
                         new Terminal(nowhere, nowhere, false));
         FakeImages.add(ImageStore.of(context), OLD, Map.of(), scratch);
-        NetworkFolder folder = Networks.of(context).network("testnet");
+        folder = Networks.of(context).network("testnet");
+        view = new ConsoleView(context, folder);
+    }
+
+    @Test
+    void abortingAChangeOfSettingsIsStoredThoughTheSpecStays() {
+        TimeNetwork changed = TestNetworks.withVariable("TIME_LOG_LEVEL", "warn");
+        String revision = Revision.of(changed.getSpec()).id();
+        String stable = Revision.of(TestNetworks.withImage(OLD).getSpec()).id();
+        RolloutStatus rollout =
+                RolloutStatus.builder(revision, OLD, RolloutStep.UPGRADING, Instant.EPOCH).build();
+        folder.setDesired(changed);
+        folder.setStatus(
+                TimeNetworkStatus.builder()
+                        .stable(new StableRevision(stable, OLD))
+                        .rollout(rollout)
+                        .build());
+
+        TimeNetwork wanted = view.wanted(NetworkChange.ROLL_BACK);
+
+        assertThat(wanted.getSpec()).isEqualTo(changed.getSpec());
+        assertThat(Aborts.isPending(rollout, wanted.getMetadata().getAnnotations())).isTrue();
+        assertThat(new DesiredState(context, folder).store(wanted)).isTrue();
+    }
+
+    @Test
+    void aRollbackToAnImageThatWouldHaltIsRefused() {
         folder.setDesired(TestNetworks.withImage("time-node:1.1.0"));
-        ConsoleView view = new ConsoleView(context, folder);
 
         folder.setStatus(underRuleSet(2));
         assertThat(view.wanted(NetworkChange.ROLL_BACK).getSpec().image()).isEqualTo(OLD);

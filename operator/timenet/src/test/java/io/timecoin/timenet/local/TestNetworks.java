@@ -40,6 +40,12 @@ public final class TestNetworks {
         return TimeNetworkCodec.parse(YAML.replace("time-node:1.0.0", image));
     }
 
+    /** The default network with another variable in the pool free. */
+    public static TimeNetwork withVariable(String name, String value) {
+        return TimeNetworkCodec.parse(
+                YAML.replace("TIME_LOG_LEVEL, value: debug", name + ", value: " + value));
+    }
+
     /** Writes the state that a completed rollout leaves in a prepared network's directory. */
     public static void leaveAsRolledOut(NetworkFolder network, TimeNetwork wanted) {
         Revision revision = Revision.of(wanted.getSpec());

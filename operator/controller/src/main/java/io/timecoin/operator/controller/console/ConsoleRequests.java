@@ -14,18 +14,19 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.status.EventRecorder;
-import io.timecoin.operator.platform.PreviousImage;
-import io.timecoin.operator.rollout.KnownRules;
+import io.timecoin.operator.platform.RollbackDecision;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Executes console requests. This is the only place where the operator writes a spec, and it writes only {@code
- * rollout.paused}, or {@code image} with a value from the network's own history; to promote, it sets an annotation.
+ * rollout.paused}, or {@code image} with a value from the network's own history; to promote or abort, it sets an annotation.
  * RBAC cannot confine a patch to these fields.
  *
  * @param outcomes per request ConfigMap: the outcome of its request, so that one whose answer cannot be written is not executed again
@@ -81,23 +82,19 @@ public record ConsoleRequests(
         }
         return switch (change) {
             case PAUSE -> {
-                set("/spec/rollout/paused", true);
+                set(Map.of("/spec/rollout/paused", true));
                 yield "pause rollouts";
             }
             case RESUME -> {
-                set("/spec/rollout/paused", false);
+                set(Map.of("/spec/rollout/paused", false));
                 yield "resume rollouts";
             }
             case PROMOTE -> {
                 RolloutStatus rollout = heldRollout();
-                promote(rollout);
+                set(annotation(Promotions.ANNOTATION, Promotions.valueFor(rollout)));
                 yield "promote " + rollout.image();
             }
-            case ROLL_BACK -> {
-                String image = previousImage();
-                set("/spec/image", image);
-                yield "roll back to " + image;
-            }
+            case ROLL_BACK -> rollBack();
         };
     }
 
@@ -109,39 +106,40 @@ public record ConsoleRequests(
     }
 
     /** A JSON patch cannot add an entry to annotations that do not exist. */
-    private void promote(RolloutStatus rollout) throws RefusedException {
-        String value = Promotions.valueFor(rollout);
-        if (network.getMetadata().getAnnotations().isEmpty()) {
-            set("/metadata/annotations", Map.of(Promotions.ANNOTATION, value));
-        } else {
-            set("/metadata/annotations/" + Promotions.ANNOTATION.replace("/", "~1"), value);
-        }
+    private Map<String, Object> annotation(String key, String value) {
+        return network.getMetadata().getAnnotations().isEmpty()
+                ? Map.of("/metadata/annotations", Map.of(key, value))
+                : Map.of("/metadata/annotations/" + key.replace("/", "~1"), value);
     }
 
-    private String previousImage() throws RefusedException {
+    private String rollBack() throws RefusedException {
         TimeNetworkStatus status =
                 Optional.ofNullable(network.getStatus())
                         .orElseGet(() -> TimeNetworkStatus.builder().build());
-        String image =
-                PreviousImage.of(status, network.getSpec().image())
-                        .orElseThrow(() ->
-                                new RefusedException(
-                                        "no rollout has completed with another image: there is nothing to go back to"));
-        Optional<String> refusal = KnownRules.refusal(status, image);
-        if (refusal.isPresent()) {
-            throw new RefusedException(refusal.get());
+        RollbackDecision.Accepted rollback =
+                switch (RollbackDecision.of(network.getSpec(), status)) {
+                    case RollbackDecision.Refused refused ->
+                            throw new RefusedException(refused.reason());
+                    case RollbackDecision.Accepted accepted -> accepted;
+                };
+        Map<String, Object> fields = new TreeMap<>();
+        rollback.abort().ifPresent(value -> fields.putAll(annotation(Aborts.ANNOTATION, value)));
+        if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
+            fields.put("/spec/image", rollback.image());
         }
-        return image;
+        set(fields);
+        return rollback.describe();
     }
 
-    /** Patches one field, if the generation is still the one that the request was validated against. */
-    private void set(String path, Object value) throws RefusedException {
+    /** Patches fields by path, all or none, if the generation is still the one that the request was validated against. */
+    private void set(Map<String, Object> fields) throws RefusedException {
         ArrayNode patch = JsonNodeFactory.instance.arrayNode();
         patch.addObject()
                 .put("op", "test")
                 .put("path", "/metadata/generation")
                 .put("value", network.getMetadata().getGeneration());
-        patch.addObject().put("op", "add").put("path", path).putPOJO("value", value);
+        fields.forEach((path, value) ->
+                patch.addObject().put("op", "add").put("path", path).putPOJO("value", value));
         try {
             client.resource(network)
                     .patch(

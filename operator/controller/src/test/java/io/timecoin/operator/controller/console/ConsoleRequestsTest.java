@@ -10,8 +10,14 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.TestClients;
 import io.timecoin.operator.controller.observe.VersionCache;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,13 +41,50 @@ class ConsoleRequestsTest {
             """;
 
     private final List<String> writes = new CopyOnWriteArrayList<>();
+    private final List<String> patches = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
     @CsvSource({"false, 3", "true, 0"})
     void aRequestThatCannotBeAnsweredIsExecutedOnce(boolean immutable, int answers)
             throws IOException {
-        ConfigMap request =
-                new ConfigMapBuilder()
+        reconcileThrice(network(), request("resume", immutable));
+
+        assertThat(writes).filteredOn(path -> path.contains("/timenetworks/")).hasSize(1);
+        assertThat(writes).filteredOn(path -> path.endsWith("/events")).hasSize(1);
+        assertThat(writes).filteredOn(path -> path.contains("/configmaps/")).hasSize(answers);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"time-node:0.9.0, true", "time-node:1.0.0, false"})
+    void aRollbackAbortsAndRevertsOnlyAChangeOfTheImageInOnePatch(
+            String stableImage, boolean isOnlyChange) throws IOException {
+        TimeNetwork network = network();
+        String revision = Revision.of(network.getSpec()).id();
+        String stable = isOnlyChange ? Revision.of(network.getSpec(), stableImage).id() : "other";
+        network.setStatus(
+                TimeNetworkStatus.builder()
+                        .stable(new StableRevision(stable, stableImage))
+                        .rollout(
+                                RolloutStatus.builder(
+                                                revision,
+                                                "time-node:1.0.0",
+                                                RolloutStep.UPGRADING,
+                                                Instant.EPOCH)
+                                        .build())
+                        .build());
+
+        reconcileThrice(network, request("roll-back", true));
+
+        assertThat(patches).singleElement().asString().contains(Aborts.ANNOTATION, revision);
+        assertThat(patches.getFirst().contains("/spec/image")).isEqualTo(isOnlyChange);
+    }
+
+    private static TimeNetwork network() {
+        return new KubernetesSerialization().unmarshal(NETWORK, TimeNetwork.class);
+    }
+
+    private static ConfigMap request(String action, boolean immutable) {
+        return new ConfigMapBuilder()
                         .withNewMetadata()
                         .withName("testnet-console")
                         .withNamespace("time")
@@ -49,9 +92,11 @@ class ConsoleRequestsTest {
                         .withResourceVersion("7")
                         .endMetadata()
                         .withImmutable(immutable)
-                        .withData(Map.of("action", "resume", "generation", "1"))
+                        .withData(Map.of("action", action, "generation", "1"))
                         .build();
-        TimeNetwork network = new KubernetesSerialization().unmarshal(NETWORK, TimeNetwork.class);
+    }
+
+    private void reconcileThrice(TimeNetwork network, ConfigMap request) throws IOException {
         HttpServer server = apiServer();
         Config config =
                 new ConfigBuilder(Config.empty())
@@ -65,10 +110,6 @@ class ConsoleRequestsTest {
         } finally {
             server.stop(0);
         }
-
-        assertThat(writes).filteredOn(path -> path.contains("/timenetworks/")).hasSize(1);
-        assertThat(writes).filteredOn(path -> path.endsWith("/events")).hasSize(1);
-        assertThat(writes).filteredOn(path -> path.contains("/configmaps/")).hasSize(answers);
     }
 
     /** Starts an API server that accepts only changes to the network, and records every write. */
@@ -83,8 +124,11 @@ class ConsoleRequestsTest {
                         if (!exchange.getRequestMethod().equals("GET")) {
                             writes.add(path);
                         }
-                        exchange.getRequestBody().readAllBytes();
+                        byte[] sent = exchange.getRequestBody().readAllBytes();
                         boolean isNetwork = path.contains("/timenetworks/");
+                        if (isNetwork && sent.length > 0) {
+                            patches.add(new String(sent, StandardCharsets.UTF_8));
+                        }
                         byte[] body = (isNetwork ? NETWORK : "{}").getBytes(StandardCharsets.UTF_8);
                         exchange.sendResponseHeaders(isNetwork ? 200 : 403, body.length);
                         exchange.getResponseBody().write(body);

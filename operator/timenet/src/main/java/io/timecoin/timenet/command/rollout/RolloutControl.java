@@ -5,19 +5,23 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.KnownRules;
+import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
+import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Rollbacks;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 
-/** Starts or promotes a rollout, waits for its end, and reports the result. */
+/** Starts, promotes or aborts a rollout, waits for its end, and reports the result. */
 record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit) {
     /** Applies a spec that has another image. */
     void changeImage(TimeNetwork wanted) throws IOException, InterruptedException {
@@ -47,6 +51,33 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
                 .await(limit, () -> printResult(before));
     }
 
+    /** Returns to the stable revision, or with no change pending to the previous image. */
+    void rollBack() throws IOException, InterruptedException {
+        TimeNetworkStatus before = network.status();
+        RollbackDecision.Accepted rollback = Rollbacks.decide(network, before);
+        Set<String> earlierEvents = Set.copyOf(network.events());
+        if (rollback.abort().isPresent()) {
+            network.annotate(Aborts.ANNOTATION, rollback.abort().get());
+        }
+        if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
+            network.change(new ManifestLoader().withImage(network.desired(), rollback.image()));
+        }
+        context.terminal()
+                .printErr(StatusLines.atHeight(before, "requested to " + rollback.describe()));
+        WaitCondition condition =
+                rollback.abort().isPresent()
+                        ? WaitCondition.abort(before)
+                        : WaitCondition.image(rollback.image());
+        new NetworkWait(context, network, condition, earlierEvents)
+                .await(limit, () -> printResult(before));
+        if (rollback.spec() == RollbackDecision.SpecEffect.KEEPS_CHANGE) {
+            context.terminal()
+                    .printErr(
+                            "the spec still holds the change: revert or correct it in the manifest, and"
+                                    + " apply that. Otherwise the next rollout includes it");
+        }
+    }
+
     private void printResult(TimeNetworkStatus before) {
         TimeNetworkStatus now = network.status();
         long from = new HealthSummary(before).height();
@@ -54,7 +85,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         long missed = now.history().isEmpty() ? 0 : now.history().getFirst().missedSlots();
         context.terminal()
                 .print(
-                        "all masternodes run %s; heights %d to %d, missed slots: %d"
+                        "all masternodes run %s; heights %d to %d, missed slots in this rollout: %d"
                                 .formatted(now.image(), from, to, missed));
         network.report().lines().forEach(context.terminal()::print);
     }

@@ -4,8 +4,11 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.timenet.output.FirstStartNotice;
 import io.timecoin.timenet.output.Progress;
@@ -102,17 +105,32 @@ public final class NetworkWait {
      */
     static String backgroundNotice(
             String arguments, TimeNetwork desired, TimeNetworkStatus status) {
-        String image = desired.getSpec().image();
+        String revision = Revision.of(desired.getSpec()).id();
         String back =
                 Optional.ofNullable(status.stable())
-                        .map(StableRevision::image)
-                        .filter(stable -> !stable.equals(image))
+                        .filter(stable -> !stable.revision().equals(revision))
+                        .filter(_ -> !isAborted(desired, status))
                         .map(stable ->
                                 ", rollout.paused in its manifest pauses it, timenet rollback%s goes back to %s"
-                                        .formatted(arguments, stable))
+                                        .formatted(arguments, describe(stable, desired)))
                         .orElse("");
         return "it continues in the background: timenet status --watch%s shows it%s, timenet down%s ends the network"
                 .formatted(arguments, back, arguments);
+    }
+
+    private static String describe(StableRevision stable, TimeNetwork desired) {
+        return stable.image().equals(desired.getSpec().image())
+                ? "the stable revision"
+                : stable.image();
+    }
+
+    /** Whether the spec's revision was aborted, or is about to be. */
+    private static boolean isAborted(TimeNetwork desired, TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        return rollout != null
+                && rollout.revision().equals(Revision.of(desired.getSpec()).id())
+                && (rollout.abortedAt() != null
+                        || Aborts.isPending(rollout, desired.getMetadata().getAnnotations()));
     }
 
     public void printOverview() {

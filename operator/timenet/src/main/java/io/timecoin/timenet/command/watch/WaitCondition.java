@@ -1,5 +1,6 @@
 package io.timecoin.timenet.command.watch;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.fabric8.kubernetes.api.model.Condition;
@@ -10,6 +11,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
@@ -24,12 +26,16 @@ import java.util.function.Predicate;
  *
  * @param isWanted whether a spec still requests that state; another client may have changed it
  * @param rolledBackStart the start time of a rollout that was rolled back before this command, which does not retry it
+ * @param abort the rollout that this command has aborted
  */
 public record WaitCondition(
-        Predicate<TimeNetworkSpec> isWanted, Optional<Instant> rolledBackStart) {
+        Predicate<TimeNetworkSpec> isWanted,
+        Optional<Instant> rolledBackStart,
+        Optional<AbortWait> abort) {
     /** Waits until all masternodes run this image. */
     public static WaitCondition image(String image) {
-        return new WaitCondition(spec -> spec.image().equals(image), Optional.empty());
+        return new WaitCondition(
+                spec -> spec.image().equals(image), Optional.empty(), Optional.empty());
     }
 
     /** Waits until the image and masternodes match this spec. */
@@ -38,6 +44,7 @@ public record WaitCondition(
                 spec ->
                         spec.image().equals(asked.image())
                                 && spec.masternodes().equals(asked.masternodes()),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -47,7 +54,21 @@ public record WaitCondition(
                 _ -> true,
                 Optional.ofNullable(before.rollout())
                         .filter(rollout -> rollout.step() == RolloutStep.ROLLED_BACK)
-                        .map(RolloutStatus::startedAt));
+                        .map(RolloutStatus::startedAt),
+                Optional.empty());
+    }
+
+    /**
+     * Waits until an aborted rollout has returned to the stable revision.
+     *
+     * @param before the status with that rollout and that revision
+     */
+    public static WaitCondition abort(TimeNetworkStatus before) {
+        AbortWait abort =
+                new AbortWait(
+                        requireNonNull(before.rollout()).startedAt(),
+                        requireNonNull(before.stable()).revision());
+        return new WaitCondition(_ -> true, Optional.empty(), Optional.of(abort));
     }
 
     /** Returns an outcome if another change has superseded this one. */
@@ -72,6 +93,13 @@ public record WaitCondition(
                     .map(_ ->
                             new Outcome.Held("the network is hibernated, as spec.hibernated asks"));
         }
+        RolloutStatus current = status.rollout();
+        if (current != null && awaitsAbort(desired, current)) {
+            return Optional.empty();
+        }
+        if (current != null && abort.isPresent() && !abort.get().isTakenOverBy(current)) {
+            return abort.get().outcome(current, status);
+        }
         Optional<RolloutStatus> failed =
                 Optional.ofNullable(status.rollout())
                         .filter(rollout -> hasFailed(rollout.step()))
@@ -88,7 +116,9 @@ public record WaitCondition(
             return scaled(desired, status)
                     .filter(outcome -> connected && (ready || !(outcome instanceof Outcome.Done)));
         }
-        if (desired.getSpec().rollout().paused() && status.phase() == Phase.PAUSED) {
+        if (desired.getSpec().rollout().paused()
+                && status.phase() == Phase.PAUSED
+                && !isAborting(status)) {
             return Optional.of(new Outcome.Held("the rollout is held by spec.rollout.paused"));
         }
         Optional<Condition> waiting =
@@ -114,6 +144,18 @@ public record WaitCondition(
         RolloutStatus rollout = status.rollout();
         return rollout != null
                 && Promotions.isPromoted(rollout, desired.getMetadata().getAnnotations());
+    }
+
+    /** As with a promotion, the generation does not show whether the status reflects the annotation. */
+    private static boolean awaitsAbort(TimeNetwork desired, RolloutStatus rollout) {
+        return Aborts.isAbortable(rollout)
+                && Aborts.isPending(rollout, desired.getMetadata().getAnnotations());
+    }
+
+    /** An abort runs even under {@code rollout.paused}. */
+    private static boolean isAborting(TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        return rollout != null && rollout.abortedAt() != null && rollout.completedAt() == null;
     }
 
     private boolean wasAlreadyRolledBack(RolloutStatus rollout) {

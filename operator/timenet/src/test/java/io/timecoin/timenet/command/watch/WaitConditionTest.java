@@ -12,12 +12,17 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.output.StatusLines;
+import io.timecoin.timenet.platform.ManifestLoader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class WaitConditionTest {
     private static final String OLD = "time-node:1.0.0";
@@ -139,6 +144,93 @@ class WaitConditionTest {
                                 + " network");
         assertThat(NetworkWait.backgroundNotice("", DESIRED, TimeNetworkStatus.builder().build()))
                 .doesNotContain("rollback");
+    }
+
+    @Test
+    void aChangeOfSettingsCanBeRolledBackUntilItIsAborted() {
+        RolloutStatus.Builder rollout =
+                RolloutStatus.builder(
+                        Revision.of(DESIRED.getSpec()).id(), NEW, RolloutStep.UPGRADING, START);
+        TimeNetworkStatus.Builder status =
+                TimeNetworkStatus.builder().stable(new StableRevision("a", NEW));
+
+        assertThat(
+                        NetworkWait.backgroundNotice(
+                                "", DESIRED, status.rollout(rollout.build()).build()))
+                .contains("timenet rollback goes back to the stable revision");
+        assertThat(
+                        NetworkWait.backgroundNotice(
+                                "",
+                                DESIRED,
+                                status.rollout(rollout.abortedAt(START).build()).build()))
+                .doesNotContain("rollback");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UPGRADING", "PAUSED", "FAILED"})
+    void aStatusThatHasNotSeenTheAbortSaysNothing(RolloutStep step) {
+        TimeNetworkStatus before = paused(RolloutStatus.builder("b", NEW, step, START));
+
+        assertThat(WaitCondition.abort(before).reached(aborted(), before, true)).isEmpty();
+    }
+
+    @Test
+    void anAbortIsFollowedToItsEndEvenWhileRolloutsArePaused() {
+        TimeNetworkStatus returning = paused(aborting(RolloutStep.ROLLING_BACK));
+        WaitCondition abort = WaitCondition.abort(returning);
+
+        assertThat(abort.reached(aborted(), returning, true)).isEmpty();
+        assertThat(WaitCondition.running(returning).reached(aborted(), returning, true)).isEmpty();
+        assertThat(abort.reached(aborted(), paused(aborting(RolloutStep.ROLLED_BACK)), true))
+                .contains(new Outcome.Done());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UPGRADING", "FAILED", "COMPLETE"})
+    void anAbortThatDoesNotRestoreTheStableRevisionFails(RolloutStep step) {
+        TimeNetworkStatus status = paused(aborting(step));
+
+        assertThat(WaitCondition.abort(status).reached(aborted(), status, true))
+                .containsInstanceOf(Outcome.Failed.class);
+    }
+
+    @Test
+    void anAbortContinuesInARolloutOfTheStableRevisionButInNoOther() {
+        WaitCondition abort = WaitCondition.abort(paused(aborting(RolloutStep.UPGRADING)));
+        Instant later = START.plusSeconds(1);
+
+        assertThat(
+                        abort.reached(
+                                DESIRED,
+                                paused(RolloutStatus.builder("a", OLD, RolloutStep.UPGRADING, later)),
+                                true))
+                .isEmpty();
+        assertThat(
+                        abort.reached(
+                                DESIRED,
+                                paused(RolloutStatus.builder("c", NEW, RolloutStep.UPGRADING, later)),
+                                true))
+                .contains(new Outcome.Superseded(NEW));
+    }
+
+    /** A network with {@code rollout.paused}, whose annotation aborts revision b. */
+    private static TimeNetwork aborted() {
+        ManifestLoader manifests = new ManifestLoader();
+        return manifests.withAnnotation(
+                manifests.withPaused(DESIRED, true), Aborts.ANNOTATION, "b");
+    }
+
+    private static RolloutStatus.Builder aborting(RolloutStep step) {
+        return RolloutStatus.builder("b", NEW, step, START).abortedAt(START).staleAbort("b");
+    }
+
+    private static TimeNetworkStatus paused(RolloutStatus.Builder rollout) {
+        return TimeNetworkStatus.builder()
+                .observedGeneration(7L)
+                .phase(Phase.PAUSED)
+                .stable(new StableRevision("a", OLD))
+                .rollout(rollout.build())
+                .build();
     }
 
     private static TimeNetwork grown() {
