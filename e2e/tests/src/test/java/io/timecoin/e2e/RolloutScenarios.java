@@ -8,17 +8,23 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
+import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.state.NetworkFolder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Upgrades the default network and leaves it in its original state. {@link TourIT} covers a bad image. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class RolloutScenarios {
     private static final int MASTERNODES = 4;
 
@@ -31,6 +37,46 @@ abstract class RolloutScenarios {
     }
 
     @Test
+    @Order(1)
+    void aMistypedSettingRestartsNobodyAndAHeldOneIsAborted() throws IOException {
+        List<Instant> starts = starts();
+
+        CommandResult mistyped = upWithHeldVariable("TIME_P2P_ENCRYPTION", "require");
+
+        assertThat(mistyped.exitCode()).isOne();
+        assertThat(mistyped.output()).contains("preflight", "TIME_P2P_ENCRYPTION");
+        assertThat(starts()).isEqualTo(starts);
+
+        assertThat(upWithHeldVariable("TIME_LOG_LEVEL", "debug").succeeded().output())
+                .contains("RolloutHeld");
+        assertThat(timenet.run("rollback").succeeded().output())
+                .contains("RolloutAborted", "the spec still holds the change");
+        assertThat(timenet.run("rollback").exitCode()).isOne();
+        timenet.run("up", timenet.testnet().toString()).succeeded();
+
+        TimeNetworkStatus after = status();
+        assertThat(after.members())
+                .extracting(MemberStatus::revision)
+                .containsOnly(requireNonNull(after.stable()).revision());
+        assertThat(starts()).as("only the canary restarts").filteredOn(starts::contains).hasSize(3);
+    }
+
+    private CommandResult upWithHeldVariable(String name, String value) throws IOException {
+        String file =
+                Files.readString(sameFileWithImageAndHold("time-node:1.3.0"))
+                        .replace(
+                                "replicas: 1}",
+                                "replicas: 1, env: [{name: %s, value: %s}]}"
+                                        .formatted(name, value));
+        return timenet.run("up", Files.writeString(timenet.file("env.yaml"), file).toString());
+    }
+
+    private List<Instant> starts() {
+        return nodes.stream().map(node -> node.status().orElseThrow().startedAt()).toList();
+    }
+
+    @Test
+    @Order(2)
     void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
         long before = nodes.getFirst().height();
         Path upgraded = sameFileWithImageAndHold("time-node:1.3.1");

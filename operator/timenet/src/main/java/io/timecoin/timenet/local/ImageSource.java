@@ -14,6 +14,7 @@ import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
+import io.timecoin.timenet.local.process.RevisionStore;
 import io.timecoin.timenet.local.process.RevisionTemplate;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
@@ -161,7 +162,7 @@ public record ImageSource(CliContext context) {
         return node.running()
                 .flatMap(_ -> node.process())
                 .map(ProcessRecord::revision)
-                .flatMap(id -> StateFiles.read(network.revision(id), RevisionTemplate.class))
+                .flatMap(id -> new RevisionStore(network).find(id))
                 .filter(template -> ImageReference.parse(template.image()).equals(image))
                 .isPresent();
     }

@@ -23,6 +23,7 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.local.process.LogFile;
 import io.timecoin.timenet.local.process.NodeFailure;
 import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.PreflightProcesses;
 import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.local.state.DataDeletion;
 import io.timecoin.timenet.local.state.DesiredState;
@@ -270,7 +271,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
             if (hasExited(node, before)) {
                 throw CommandException.failed(
                         "%s exited again: %s; it is restarted until you run timenet stop %s"
-                                .formatted(masternode, NodeFailure.of(node.log()), masternode));
+                                .formatted(masternode, NodeFailure.of(node), masternode));
             }
             return answers.getAsBoolean();
         }
@@ -306,6 +307,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
         Optional<Path> keys = Optional.empty();
         try (StateLock _ = folder.acquireCommandLock();
                 StateLock _ = new SupervisorProcess(folder).replace()) {
+            PreflightProcesses.removeAll(folder);
             stopNodes(folder.allNodes());
             if (data) {
                 keys = isShared() ? KeyBackup.save(context, folder) : keys;

@@ -104,6 +104,11 @@ public record NetworkFolder(Path path) {
         return path.resolve("revisions");
     }
 
+    /** The folder with the logs of the preflight's checks; it exists only while they run. */
+    public Path preflight() {
+        return path.resolve("preflight");
+    }
+
     public Path supervisorLog() {
         return path.resolve("supervisor.log");
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * A stub node that reads its configuration and serves HTTP. Commands other than {@code run} print their arguments. {@code FAKE_EXIT} makes
- * it exit immediately.
+ * it exit immediately. {@code FAKE_ERROR} makes it refuse its settings, and {@code FAKE_HANG} makes their check hang.
  */
 public final class FakeNode {
     private static final Pattern RPC_PORT =
@@ -24,10 +24,22 @@ public final class FakeNode {
 
     private FakeNode() {}
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Map<String, String> environment = new TreeMap<>(System.getenv());
         if (environment.containsKey("FAKE_EXIT")) {
             System.exit(3);
+        }
+        if (environment.containsKey("FAKE_ERROR")) {
+            System.err.println("time-node: " + environment.get("FAKE_ERROR"));
+            System.exit(2);
+        }
+        if (arguments[0].equals("config")) {
+            if (environment.containsKey("FAKE_HANG")) {
+                Thread.currentThread().join();
+            }
+            String keyFile = arguments[arguments.length - 1].replaceFirst(".*=", "");
+            System.err.println("time-node: " + keyFile + ": no such file");
+            System.exit(2);
         }
         if (!arguments[0].equals("run")) {
             System.out.println(environment.get("TIME_VERSION") + " " + String.join(" ", arguments));

@@ -126,20 +126,20 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     }
 
     private RevisionTemplate template(String revision) throws IOException {
-        return StateFiles.read(network.revision(revision), RevisionTemplate.class)
+        return new RevisionStore(network)
+                .find(revision)
                 .orElseThrow(() ->
                         new IOException("revision " + revision + " is not in the state folder"));
     }
 
     private Image image(RevisionTemplate template) throws IOException {
         return images.find(ImageReference.parse(template.image()))
-                .orElseThrow(() ->
-                        new IOException(
-                                "there is no image "
-                                        + template.image()
-                                        + "; timenet image build "
-                                        + template.image()
-                                        + " builds it"));
+                .orElseThrow(() -> new IOException(missingImage(template)));
+    }
+
+    static String missingImage(RevisionTemplate template) {
+        return "there is no image %s; timenet image build %s builds it"
+                .formatted(template.image(), template.image());
     }
 
     private void prepare(NodeFolder node) throws IOException {
@@ -159,20 +159,20 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                         image.command(
                                 java, List.of("run", "--config", node.configuration().toString())));
         command.addAll(1, List.of(markerFlag(node), "-Djava.io.tmpdir=" + temporary(node)));
-        return withSettings(command, assignment, template, image)
+        return withSettings(command, assignment.pool(), template, image)
                 .directory(node.path().toFile())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
     }
 
-    private static ProcessBuilder withSettings(
-            List<String> command, Assignment assignment, RevisionTemplate template, Image image) {
+    static ProcessBuilder withSettings(
+            List<String> command, String pool, RevisionTemplate template, Image image) {
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED);
         environment.putAll(image.environment());
-        environment.putAll(template.environmentOf(assignment.pool()));
+        environment.putAll(template.environmentOf(pool));
         return builder;
     }
 
@@ -198,7 +198,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         Image image = image(template);
         return withSettings(
                 image.command(java, withDataArguments(node, arguments)),
-                assignment,
+                assignment.pool(),
                 template,
                 image);
     }

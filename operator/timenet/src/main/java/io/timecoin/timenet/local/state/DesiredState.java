@@ -4,8 +4,10 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.platform.Registrar;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.Departures;
 import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.timenet.local.process.RevisionStore;
 import io.timecoin.timenet.state.NetworkFolder;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,6 +29,8 @@ public record DesiredState(CliContext context, NetworkFolder network) {
                         || !sameSpec(old.get(), wanted)
                         || !requests(old.get()).equals(requests(wanted));
         if (changed) {
+            // Only the spec that names a revision can supply its fields.
+            old.ifPresent(known -> new RevisionStore(network).addFields(known.getSpec()));
             wanted.getMetadata().setName(network.name());
             wanted.getMetadata().setGeneration(old.map(DesiredState::generation).orElse(0L) + 1);
             wanted.getMetadata()
@@ -43,7 +47,11 @@ public record DesiredState(CliContext context, NetworkFolder network) {
     }
 
     private static List<String> requests(TimeNetwork network) {
-        return Stream.of(Departures.FORCE, Promotions.ANNOTATION, Registrar.REPLACE_COLLATERAL)
+        return Stream.of(
+                        Aborts.ANNOTATION,
+                        Departures.FORCE,
+                        Promotions.ANNOTATION,
+                        Registrar.REPLACE_COLLATERAL)
                 .map(key -> network.getMetadata().getAnnotations().getOrDefault(key, ""))
                 .toList();
     }

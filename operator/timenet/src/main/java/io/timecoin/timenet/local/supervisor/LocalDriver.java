@@ -2,10 +2,11 @@ package io.timecoin.timenet.local.supervisor;
 
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
@@ -18,12 +19,15 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.timenet.local.process.NodeFailure;
 import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.PreflightProcesses;
 import io.timecoin.timenet.local.process.ProcessStep;
+import io.timecoin.timenet.local.process.RevisionStore;
 import io.timecoin.timenet.local.process.RevisionTemplate;
 import io.timecoin.timenet.local.state.JoinedGenesis;
 import io.timecoin.timenet.local.state.NodeFiles;
@@ -33,13 +37,17 @@ import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /**
  * Observes local processes for the rollout logic and performs its actions. It makes no decisions.
@@ -59,6 +67,8 @@ public final class LocalDriver implements AutoCloseable {
     private final NodeClient client;
     private final PortBlock ports;
     private final LocalRegistrar registrar;
+    private final RevisionStore revisions;
+    private final PreflightProcesses preflight;
     private final Clock clock;
     private final ExecutorService polls =
             Executors.newFixedThreadPool(MAX_CONCURRENT_POLLS, Thread.ofVirtual().factory());
@@ -70,6 +80,8 @@ public final class LocalDriver implements AutoCloseable {
         this.client = new NodeClient(clock);
         this.ports = ports;
         this.registrar = new LocalRegistrar(network, ports, client, clock);
+        this.revisions = new RevisionStore(network);
+        this.preflight = new PreflightProcesses(processes);
         this.clock = clock;
     }
 
@@ -83,14 +95,44 @@ public final class LocalDriver implements AutoCloseable {
             JoinedGenesis.persist(network, desired.getSpec().chain().join());
         }
         List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
+        Map<String, RevisionTemplate> templates =
+                revisions.load(desired.getSpec(), revisionsInUse());
         List<CompletableFuture<Masternode>> looks =
                 nodeSlots.stream()
-                        .map(nodeSlot -> CompletableFuture.supplyAsync(() -> poll(nodeSlot), polls))
+                        .map(nodeSlot ->
+                                CompletableFuture.supplyAsync(
+                                        () -> poll(nodeSlot, templates), polls))
                         .toList();
         List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
         RegistrationState registration =
                 new RegistrationState(nodeIds(nodeSlots), registrar.obstacles());
         return new Observation(masternodes, registration, clock.instant());
+    }
+
+    /** Returns the revisions that masternodes run or are assigned, and those that the rollout moves them to. */
+    private Set<String> revisionsInUse() {
+        TimeNetworkStatus status = network.status();
+        Set<String> ids = new TreeSet<>();
+        Optional.ofNullable(status.stable()).map(StableRevision::revision).ifPresent(ids::add);
+        Optional.ofNullable(status.rollout()).map(RolloutStatus::revision).ifPresent(ids::add);
+        for (NodeFolder node : network.allNodes()) {
+            node.assignment().map(Assignment::revision).ifPresent(ids::add);
+            node.process().map(ProcessRecord::revision).ifPresent(ids::add);
+        }
+        return ids;
+    }
+
+    private static Set<String> equivalentTo(
+            RevisionTemplate assigned, String pool, Collection<RevisionTemplate> templates) {
+        return templates.stream()
+                .filter(other -> assigned.isEquivalent(other, pool))
+                .map(RevisionTemplate::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Runs the checks that the stored rollout waits for, and returns the results so far by pool. */
+    Map<String, PreflightResult> preflight(TimeNetworkStatus stored) {
+        return preflight.reconcile(stored);
     }
 
     private Map<String, String> nodeIds(List<NodeSlot> nodeSlots) {
@@ -104,7 +146,7 @@ public final class LocalDriver implements AutoCloseable {
         return ids;
     }
 
-    private Masternode poll(NodeSlot nodeSlot) {
+    private Masternode poll(NodeSlot nodeSlot, Map<String, RevisionTemplate> templates) {
         NodeFolder node = network.node(nodeSlot.name());
         ProcessStep.Facts facts = processes.facts(node);
         Optional<Instance> instance = facts.process().map(LocalDriver::instance);
@@ -122,7 +164,12 @@ public final class LocalDriver implements AutoCloseable {
                 container(node, facts),
                 answer.ready(),
                 Optional.empty(),
-                answer.health());
+                answer.health(),
+                facts.wanted()
+                        .map(templates::get)
+                        .map(own -> equivalentTo(own, nodeSlot.pool(), templates.values()))
+                        .orElse(Set.of()),
+                false);
     }
 
     private static Instance instance(ProcessRecord process) {
@@ -146,7 +193,7 @@ public final class LocalDriver implements AutoCloseable {
                 facts.process().filter(last -> last.stopRequested().isEmpty()).isPresent();
         return new ContainerState.Waiting(
                 (crashes >= CRASH_LOOP_AFTER ? ContainerState.CRASH_LOOP : "Starting")
-                        + (endedByItself ? ": last exit: " + NodeFailure.of(node.log()) : ""));
+                        + (endedByItself ? ": last exit: " + NodeFailure.of(node) : ""));
     }
 
     /** Returns the desired and actual state of each masternode's process. */
@@ -250,10 +297,7 @@ public final class LocalDriver implements AutoCloseable {
 
     /** Stores the template of the spec's revision before any masternode is assigned to it. */
     public void persistRevision(TimeNetwork desired) {
-        RevisionTemplate template = RevisionTemplate.of(desired.getSpec());
-        if (StateFiles.readText(network.revision(template.id())).isEmpty()) {
-            StateFiles.write(network.revision(template.id()), template);
-        }
+        revisions.store(desired.getSpec());
     }
 
     /** Endorses the network's own masternodes and those of {@code spec.endorse}. */
@@ -268,6 +312,7 @@ public final class LocalDriver implements AutoCloseable {
 
     @Override
     public void close() {
+        preflight.close();
         polls.close();
         client.close();
     }

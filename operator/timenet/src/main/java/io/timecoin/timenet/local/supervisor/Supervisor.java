@@ -105,7 +105,8 @@ public final class Supervisor {
                                     new IllegalStateException(
                                             "the network was removed while its supervisor was running"));
             driver.persistRevision(desired);
-            Observation observed = driver.observe(desired);
+            Observation observed =
+                    driver.observe(desired).withPreflight(driver.preflight(previous));
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
             Decision decision =

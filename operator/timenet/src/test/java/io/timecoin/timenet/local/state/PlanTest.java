@@ -22,6 +22,8 @@ import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.local.process.RevisionStore;
+import io.timecoin.timenet.local.process.RevisionTemplate;
 import io.timecoin.timenet.state.FreePorts;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
@@ -38,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,29 @@ class PlanTest {
         assertThat(plan.at("/waves/0/masternodes/0").asText()).isEqualTo("free-0");
         assertThat(plan.at("/waves/0/spare").asInt()).isEqualTo(1);
         assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void aChangeOfOnePoolRestartsOnlyThatPool() throws IOException {
+        run("plan", file(YAML.replace("value: debug", "value: warn")), "-o", "json");
+
+        assertThat(new JsonMapper().readTree(output()).at("/restarted"))
+                .extracting(JsonNode::asText)
+                .containsExactly("free-0");
+    }
+
+    @Test
+    void storingAnotherSpecCompletesTheRevisionThatAnOlderReleaseWrote() {
+        NetworkFolder network = Networks.of(context).network("testnet");
+        RevisionTemplate current = RevisionTemplate.of(TimeNetworkCodec.parse(YAML).getSpec());
+        StateFiles.write(
+                network.revision(current.id()),
+                new RevisionTemplate(
+                        current.id(), current.image(), current.environment(), new TreeMap<>()));
+
+        new DesiredState(context, network).store(TestNetworks.without("free"));
+
+        assertThat(new RevisionStore(network).find(current.id())).contains(current);
     }
 
     @Test

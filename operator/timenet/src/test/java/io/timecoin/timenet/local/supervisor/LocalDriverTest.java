@@ -16,13 +16,16 @@ import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
+import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
 import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.RevisionStore;
 import io.timecoin.timenet.local.process.RevisionTemplate;
 import io.timecoin.timenet.local.state.NodeProvisioner;
+import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.state.FreePorts;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
@@ -32,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -272,6 +276,90 @@ class LocalDriverTest {
                 .singleElement()
                 .asString()
                 .contains("gold-0", "there is no image time-node:9.9.9", "timenet image build");
+    }
+
+    @Test
+    void aChangeOfOnePoolLeavesTheOthersAssignedEvenBeforeItIsStored() {
+        assign("gold-0", first);
+        assign("free-0", first);
+        TimeNetwork changed = TestNetworks.withVariable("TIME_LOG_LEVEL", "warn");
+
+        assertThat(assignedTo(changed)).containsExactly("gold-0");
+        assertThat(assignedTo(second)).isEmpty();
+        assertThat(assignedTo(edited("spec:\n", "spec:\n  rollout: {restartAt: now}\n"))).isEmpty();
+    }
+
+    @Test
+    void droppingAPoolRestartsNoMasternode() {
+        assign("gold-0", first);
+        assign("free-0", first);
+
+        assertThat(assignedTo(TestNetworks.without("free"))).containsExactly("gold-0", "free-0");
+    }
+
+    @Test
+    void aDroppedPoolKeepsItsVariablesUnderTheNewImage() {
+        TimeNetwork upgraded =
+                new ManifestLoader().withImage(TestNetworks.without("free"), "time-node:1.0.1");
+        // The revision is stored already if the pool was added and is dropped again.
+        driver.persistRevision(upgraded);
+        assign("free-0", first);
+
+        driver.persistRevision(upgraded);
+
+        RevisionTemplate stored =
+                new RevisionStore(network).find(Revision.of(upgraded.getSpec()).id()).orElseThrow();
+        assertThat(stored.environmentOf("free")).isEqualTo(Map.of("TIME_LOG_LEVEL", "debug"));
+        assertThat(assignedTo(upgraded)).isEmpty();
+    }
+
+    @Test
+    void aRevisionOfAnOlderReleaseIsComparedOnlyWhileOrAfterTheSpecNamedIt() {
+        String id = assign("gold-0", first);
+        RevisionTemplate template = RevisionTemplate.of(first.getSpec());
+        StateFiles.write(
+                network.revision(id),
+                Map.of("id", id, "image", template.image(), "environment", template.environment()));
+        TimeNetwork changed = TestNetworks.withVariable("TIME_LOG_LEVEL", "warn");
+        assertThat(assignedTo(changed)).isEmpty();
+
+        network.setDesired(first);
+        assertThat(assignedTo(changed)).containsExactly("gold-0");
+
+        new RevisionStore(network).addFields(first.getSpec());
+        network.setDesired(changed);
+        assertThat(assignedTo(changed)).containsExactly("gold-0");
+    }
+
+    @Test
+    void aCrashedMasternodeIsQuotedWithTheErrorOfItsLatestProcess() {
+        TimeNetwork refusing = TestNetworks.withVariable("FAKE_ERROR", "unknown key");
+        TimeNetwork silent = TestNetworks.withVariable("FAKE_EXIT", "now");
+
+        assertThat(stateAfterExit(refusing))
+                .isEqualTo(new ContainerState.Waiting("Starting: last exit: unknown key"));
+        assertThat(stateAfterExit(silent))
+                .isEqualTo(new ContainerState.Waiting("Starting: last exit: the log is empty"));
+    }
+
+    private ContainerState stateAfterExit(TimeNetwork desired) {
+        driver.persistRevision(desired);
+        assign("free-0", desired);
+        assertThat(driver.converge()).isEmpty();
+        assertThat(Poller.until(LIMIT, () -> network.node("free-0").running().isEmpty())).isTrue();
+        return look("free-0").container();
+    }
+
+    private static TimeNetwork edited(String text, String replacement) {
+        return TimeNetworkCodec.parse(TestNetworks.YAML.replace(text, replacement));
+    }
+
+    /** Returns the masternodes that need no restart to run this network's revision. */
+    private List<String> assignedTo(TimeNetwork wanted) {
+        return driver.observe(wanted).masternodes().stream()
+                .filter(node -> node.isAssigned(Revision.of(wanted.getSpec()).id()))
+                .map(Masternode::name)
+                .toList();
     }
 
     private String assign(String name, TimeNetwork desired) {
