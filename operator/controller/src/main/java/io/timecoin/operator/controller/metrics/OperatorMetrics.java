@@ -163,7 +163,7 @@ public final class OperatorMetrics {
                 .description("Voting seats that the network's own masternodes hold")
                 .register(registry);
         gauge("time.operator.missed.slots", tags, ofChain(ChainStatus::missedSlots))
-                .description("Missed slots: the highest count that any node reports")
+                .description("Missed slots: the highest count that most nodes have reported")
                 .register(registry);
     }
 

@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,9 +49,9 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         network.quorum().members(),
                         network.quorum().votes(),
                         quorumLostSince(network, known, now),
-                        network.head().isPresent()
-                                ? network.missedSlots()
-                                : known.map(ChainStatus::missedSlots).orElse(0L),
+                        Math.max(
+                                known.map(ChainStatus::missedSlots).orElse(0L),
+                                agreedMissedSlots(network)),
                         network.head()
                                 .flatMap(NodeStatus::join)
                                 .or(() -> known.map(ChainStatus::join))
@@ -78,6 +79,22 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         && now.isAfter(advancedAt.plus(interval).plus(tolerance));
         return Optional.ofNullable(status.lastBlockTime())
                 .filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
+    }
+
+    /**
+     * Returns the highest count of missed slots that more than half of the answers reach. The status keeps its highest
+     * value, because nodes lower or lose theirs, so one node that was late or is faulty must not raise it.
+     */
+    private static long agreedMissedSlots(Network network) {
+        List<Long> counts =
+                network.masternodes().stream()
+                        .flatMap(one -> network.statusOf(one).stream())
+                        .map(NodeStatus::chain)
+                        .filter(chain -> chain.genesisHash().equals(network.genesis()))
+                        .map(NodeStatus.Chain::missedSlots)
+                        .sorted()
+                        .toList();
+        return counts.isEmpty() ? 0 : counts.get((counts.size() - 1) / 2);
     }
 
     /** Unreachable masternodes may be live or not, so a lost quorum counts as regained only when it is observed. */
