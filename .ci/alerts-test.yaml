@@ -302,3 +302,18 @@ tests:
               action: Check the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
               runbook: docs/troubleshoot.md#collect-a-report
       - {eval_time: 50m, alertname: TimeOperatorAbsent, exp_alerts: *absent}
+  - name: a host with too many masternodes is reported after an hour, and an unscheduled Pod is not
+    interval: 1m
+    input_series:
+      - {series: 'time_operator_condition{namespace="chain", network="packed", type="MasternodesSpread", status="False"}', values: 1x70}
+      - {series: 'time_operator_condition{namespace="chain", network="pending", type="MasternodesSpread", status="Unknown"}', values: 1x70}
+    alert_rule_test:
+      - {eval_time: 59m, alertname: TimeMasternodesNotSpread}
+      - eval_time: 60m
+        alertname: TimeMasternodesNotSpread
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: chain, network: packed}
+            exp_annotations:
+              summary: The loss of one host or zone would halt the chain
+              action: Spread the masternodes over more hosts or zones. The MasternodesSpread condition names the one that holds too many.
+              runbook: docs/troubleshoot.md#conditions

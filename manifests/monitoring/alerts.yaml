@@ -209,3 +209,12 @@ spec:
             summary: The operator's reconciles have been failing for 10 minutes
             action: Read the log of the Deployment time-operator, and check that the API server answers and accepts its requests.
             runbook: docs/troubleshoot.md#collect-a-report
+        - alert: TimeMasternodesNotSpread
+          # It always fires on a single-node cluster; silence it there. The hour outlasts the drain of a host.
+          expr: max by (namespace, network) (time_operator_condition{type="MasternodesSpread", status="False"})
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: The loss of one host or zone would halt the chain
+            action: Spread the masternodes over more hosts or zones. The MasternodesSpread condition names the one that holds too many.
+            runbook: docs/troubleshoot.md#conditions
