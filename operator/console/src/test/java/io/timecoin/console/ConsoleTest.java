@@ -156,6 +156,34 @@ class ConsoleTest {
     }
 
     @Test
+    void masternodesOnOneHostAreAWarningUnderAHealthyBanner() throws IOException {
+        network.status = running("MasternodesSpread", "False", "host a holds 4 of 4");
+        restartConsole();
+
+        JsonNode verdict = Asking.ask(console, "GET /", LOCAL).json().path("verdict");
+
+        assertThat(verdict.path("level").asText()).isEqualTo("well");
+        assertThat(verdict.path("warnings").findValuesAsText("message"))
+                .containsExactly("host a holds 4 of 4");
+    }
+
+    @Test
+    void onlyTheMissingPairsOfTheWaveAreRestarting() throws IOException {
+        network.status =
+                TimeNetworkStatus.builder()
+                        .rollout(
+                                RolloutStatus.builder(
+                                                "new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
+                                        .upgrading(List.of("gold-01"))
+                                        .build())
+                        .build();
+        network.stop("gold-01");
+        network.takeApart("gold-00", "gold-02");
+
+        assertThat(pairs().findValuesAsText("restarting")).containsExactly("true", "false", "true");
+    }
+
+    @Test
     void gatesAreShownAsTheStatusListsThem() throws IOException {
         network.status =
                 TimeNetworkStatus.builder()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.SnapshotCache;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
 import java.io.IOException;
@@ -72,10 +73,7 @@ public final class SampleHistory implements AutoCloseable {
         }
 
         long missedSlots() {
-            return snapshot.highestNode()
-                    .flatMap(NetworkSnapshot.Node::status)
-                    .map(status -> status.chain().missedSlots())
-                    .orElse(0L);
+            return snapshot.health().chain().map(ChainStatus::missedSlots).orElse(0L);
         }
     }
 

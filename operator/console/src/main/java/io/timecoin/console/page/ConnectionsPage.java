@@ -17,10 +17,12 @@ final class ConnectionsPage {
     private static final long PRECISION = 10;
 
     private final NetworkSnapshot snapshot;
+    private final List<String> restarting;
     private final Map<String, String> ids = new HashMap<>();
 
     private ConnectionsPage(NetworkSnapshot snapshot) {
         this.snapshot = snapshot;
+        this.restarting = snapshot.health().restarting();
         snapshot.names().forEach((id, name) -> ids.put(name, id));
         snapshot.nodes()
                 .forEach(node ->
@@ -55,6 +57,9 @@ final class ConnectionsPage {
         Optional<NodeStatus.Peer> reported = there.or(() -> back);
         if (reported.isEmpty() || !agreed) {
             return json.put("connected", false)
+                    .put(
+                            "restarting",
+                            restarting.contains(one.name()) || restarting.contains(other.name()))
                     .put("why", explainMissing(one, other, there.isPresent()));
         }
         NodeStatus.Peer link = reported.get();

@@ -2,6 +2,7 @@ package io.timecoin.console.page;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.platform.health.HealthSummary;
@@ -38,9 +39,36 @@ record Diagnosis(String sentence, String advice) {
                             "%s is healthy: it produces blocks and finalizes payments. %s"
                                     .formatted(network, tolerance(health)),
                             "");
-            case CHANGING -> new Diagnosis(network + change(health.phase()), "");
+            case CHANGING -> changing(network, health);
             case DEGRADED, UNAVAILABLE -> worstProblem(health);
         };
+    }
+
+    private static Diagnosis changing(String network, HealthSummary health) {
+        Diagnosis byPhase = new Diagnosis(network + change(health.phase()), "");
+        return health.rolloutProgress()
+                .filter(_ ->
+                        health.phase() == Phase.ROLLING_OUT || health.phase() == Phase.ROLLING_BACK)
+                .map(progress ->
+                        switch (progress.stage()) {
+                            case PREFLIGHT ->
+                                    new Diagnosis(
+                                            "The preflight is checking the change to %s before any masternode restarts."
+                                                    .formatted(network),
+                                            "");
+                            case HELD ->
+                                    new Diagnosis(
+                                            "The rollout of %s is held at its canaries."
+                                                    .formatted(progress.rollout().image()),
+                                            "Promote it to continue, or roll back to abort it.");
+                            case ABORTING ->
+                                    new Diagnosis(
+                                            "The rollout was aborted: %s is returning to its stable revision, and remains available."
+                                                    .formatted(network),
+                                            "");
+                            case UPGRADING, ROLLING_BACK -> byPhase;
+                        })
+                .orElse(byPhase);
     }
 
     private static String change(Phase phase) {
@@ -99,10 +127,12 @@ record Diagnosis(String sentence, String advice) {
         Optional<Condition> incomplete = health.unhealthy(ConditionType.ROLLOUT_COMPLETE);
         String image = health.rollout().map(RolloutStatus::image).orElse("the new image");
         if (incomplete.filter(ConditionReason.ROLLED_BACK::matches).isPresent()) {
+            String outcome =
+                    health.rollout().flatMap(Diagnosis::earlyEnd).orElse("failed and was rolled back");
             return Optional.of(
                     new Diagnosis(
-                            "The rollout of %s failed and was rolled back.".formatted(image),
-                            "Blocks and payments continue. Revert the change to the spec, or roll out a fixed image."));
+                            "The rollout of %s %s.".formatted(image, outcome),
+                            "Blocks and payments continue. Revert the change to the spec, or roll out a fixed one."));
         }
         return incomplete
                 .flatMap(_ -> health.rollout().map(RolloutStatus::step))
@@ -111,6 +141,16 @@ record Diagnosis(String sentence, String advice) {
                         new Diagnosis(
                                 "The rollout of %s failed.".formatted(image),
                                 "Roll back, or change the spec to a fixed image. No other masternode is replaced until then."));
+    }
+
+    /** Describes the end of a rollout that no gate failed. */
+    private static Optional<String> earlyEnd(RolloutStatus rollout) {
+        if (rollout.abortedAt() != null) {
+            return Optional.of("was aborted");
+        }
+        return Optional.ofNullable(rollout.preflight())
+                .filter(preflight -> preflight.step() == PreflightStep.FAILED)
+                .map(_ -> "failed its preflight, before any masternode restarted");
     }
 
     private static Optional<Diagnosis> masternodesDown(HealthSummary health) {

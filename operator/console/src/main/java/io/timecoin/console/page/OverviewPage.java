@@ -57,6 +57,7 @@ final class OverviewPage {
                     .put("answers", node.answers())
                     .put("tier", status.map(NodeStatus::tier).orElse(""))
                     .put("version", status.map(NodeStatus::version).orElse(""))
+                    .put("commit", status.map(NodeStatus::commit).orElse(""))
                     .put("ready", status.filter(one -> one.readiness().ready()).isPresent())
                     .put(
                             "reason",

@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -27,7 +29,10 @@ final class PageHeader {
                     Map.entry(ConditionType.SEATED, "No seat"),
                     Map.entry(ConditionType.FAULT_TOLERANT, "No fault tolerance"),
                     Map.entry(ConditionType.DEGRADED, "Degraded"),
-                    Map.entry(ConditionType.BACKED_UP, "No current backup"));
+                    Map.entry(ConditionType.REWARDS_SPENDABLE, "Rewards are lost"),
+                    Map.entry(ConditionType.MONITORED, "Not monitored"),
+                    Map.entry(ConditionType.BACKED_UP, "No current backup"),
+                    Map.entry(ConditionType.MASTERNODES_SPREAD, "Single point of failure"));
 
     private PageHeader() {}
 
@@ -35,6 +40,7 @@ final class PageHeader {
         JsonNode resource = TimeNetworkCodec.toTree(snapshot.network());
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("network", snapshot.name());
         addBanner(json.putObject("verdict"), snapshot.name(), snapshot.health());
+        snapshot.health().restarting().forEach(json.putArray("restarting")::add);
         json.set("spec", resource.path("spec"));
         json.set("status", resource.path("status"));
         return json;
@@ -54,11 +60,17 @@ final class PageHeader {
         Diagnosis diagnosis = Diagnosis.of(network, health);
         json.put("level", released(health.level()))
                 .put("sentence", diagnosis.sentence())
-                .put("advice", diagnosis.advice());
-        ArrayNode conditions = json.putArray("troubles");
-        for (Condition condition : health.unhealthy()) {
-            conditions
-                    .addObject()
+                .put("advice", diagnosis.advice())
+                .put(
+                        "progress",
+                        health.rolloutProgress().flatMap(RolloutProgress::message).orElse(""));
+        addConditions(json.putArray("troubles"), health.unhealthy());
+        addConditions(json.putArray("warnings"), health.warnings());
+    }
+
+    private static void addConditions(ArrayNode list, List<Condition> conditions) {
+        for (Condition condition : conditions) {
+            list.addObject()
                     .put("type", condition.getType())
                     .put("title", title(condition))
                     .put("status", condition.getStatus())

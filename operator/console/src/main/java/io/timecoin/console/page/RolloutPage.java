@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.network.NetworkSnapshot;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.gates.GateName;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +30,11 @@ final class RolloutPage {
         ObjectNode json = PageHeader.of(snapshot);
         json.put("goesOn", health.activeRollout().isPresent());
         json.put("held", health.heldRollout().isPresent());
+        health.rolloutProgress()
+                .ifPresent(progress ->
+                        json.put("stage", stage(progress))
+                                .put("waveIsRecent", progress.isWaveRecent()));
+        addRollback(json.putObject("rollback"), snapshot.network());
         ArrayNode masternodes = json.putArray("masternodes");
         ArrayNode gates = json.putArray("gates");
         health.rollout()
@@ -38,6 +47,19 @@ final class RolloutPage {
         return json;
     }
 
+    /** Adds what the Roll back button would do, or why it is disabled. */
+    private static void addRollback(ObjectNode json, TimeNetwork network) {
+        TimeNetworkStatus status =
+                Optional.ofNullable(network.getStatus())
+                        .orElseGet(() -> TimeNetworkStatus.builder().build());
+        switch (RollbackDecision.of(network.getSpec(), status)) {
+            case RollbackDecision.Accepted accepted ->
+                    json.put("possible", true).put("text", accepted.describe());
+            case RollbackDecision.Refused refused ->
+                    json.put("possible", false).put("text", refused.reason());
+        }
+    }
+
     private static ObjectNode masternode(
             NetworkSnapshot.Node node, HealthSummary health, RolloutStatus rollout) {
         String failure = Objects.requireNonNullElse(rollout.failure(), "");
@@ -45,6 +67,7 @@ final class RolloutPage {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("name", node.name())
                 .put("version", node.status().map(NodeStatus::version).orElse(""))
+                .put("commit", node.status().map(NodeStatus::commit).orElse(""))
                 .put("height", node.height())
                 .put("state", released(health.progress(node.name(), rollout)));
         if (mentions(failure, node.name())) {
@@ -56,11 +79,21 @@ final class RolloutPage {
         return json;
     }
 
+    private static String stage(RolloutProgress progress) {
+        return switch (progress.stage()) {
+            case PREFLIGHT -> "preflight";
+            case UPGRADING -> "upgrading";
+            case HELD -> "held";
+            case ABORTING -> "aborting";
+            case ROLLING_BACK -> "rolling back";
+        };
+    }
+
     /** The values of the released JSON API. */
     private static String released(HealthSummary.Progress progress) {
         return switch (progress) {
             case PENDING -> "to come";
-            case ROLLING -> "in work";
+            case ROLLING, HELD -> "in work";
             case DONE -> "done";
             case UNCHANGED -> "as before";
         };

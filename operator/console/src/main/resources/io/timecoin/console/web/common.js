@@ -3,6 +3,9 @@ import {html} from "./lib/lit-html.js";
 
 export const short = hash => (hash || "").slice(0, 12);
 
+/** Abbreviates a commit's hash, and keeps a suffix such as -dirty. */
+export const shortCommit = commit => (commit || "").replace(/^([0-9a-f]{12})[0-9a-f]+/, "$1");
+
 /** Links to an explorer page, with the abbreviated hash as its text. */
 export const hashLink = (kind, hash) =>
   html`<a class="hash" href=${`/${kind}/${encodeURIComponent(hash)}`} title=${hash}>${short(hash)}</a>`;
@@ -43,11 +46,15 @@ export const mark = (good, yes, no) => html`<span class=${good ? "mark good" : "
 /** Drops conditions that repeat a message, because several often share one cause. */
 const distinct = troubles => troubles.filter((one, index) => troubles.findIndex(other => other.message === one.message) === index);
 
-/** Renders the health summary above every live page, with the messages of the unhealthy conditions. */
-export const verdict = ({level, sentence, advice, troubles}) => html`
-  <section class="verdict ${level}" aria-live="polite">
+const conditions = (list, kind) => list.length === 0 ? "" : html`<ul class=${kind}>${distinct(list).map(one => html`
+  <li><b>${one.title}:</b> ${one.message} ${one.since ? html`<span class="quiet">for ${ago(one.since).replace(" ago", "")}</span>` : ""}</li>`)}</ul>`;
+
+/** Renders the health summary above every live page, with a rollout's progress, the unhealthy conditions and the warnings. */
+export const verdict = ({level, sentence, advice, progress, troubles, warnings}) => html`
+  <section class="verdict ${level} ${troubles.length === 0 ? "" : "troubled"}" aria-live="polite">
     <h1>${sentence}</h1>
     ${advice ? html`<p>${advice}</p>` : ""}
-    ${troubles.length === 0 ? "" : html`<ul>${distinct(troubles).map(one => html`
-      <li><b>${one.title}:</b> ${one.message} ${one.since ? html`<span class="quiet">for ${ago(one.since).replace(" ago", "")}</span>` : ""}</li>`)}</ul>`}
+    ${progress ? html`<p id="progress"><b>Progress:</b> ${progress}</p>` : ""}
+    ${conditions(troubles, "troubles")}
+    ${conditions(warnings, "warnings")}
   </section>`;

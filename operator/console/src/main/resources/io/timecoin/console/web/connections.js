@@ -14,12 +14,13 @@ const age = pair => span((Date.now() - new Date(pair.since)) / 1000);
 const trip = ({rttMillis}) => rttMillis === undefined ? "no ping yet" : `${rttMillis < 10 ? rttMillis : Math.round(rttMillis)} ms`;
 
 function describe(pair) {
+  if (pair.restarting) return `${pair.one} and ${pair.other} connect again after the restart.`;
   if (!pair.connected) return `${pair.one} and ${pair.other} have no connection: ${pair.why}.`;
   return `${pair.one} and ${pair.other}: connected for ${age(pair)}, ${pair.dialledBy} dialled, round trip ${trip(pair)}, ${pair.encrypted ? "encrypted" : "not encrypted"}.`;
 }
 
-const kind = pair => !pair.connected ? "missing" : pair.encrypted ? "there" : "open";
-const sign = pair => !pair.connected ? "×" : pair.dialledBy === pair.one ? "←" : "↑";
+const kind = pair => pair.restarting ? "restarting" : !pair.connected ? "missing" : pair.encrypted ? "there" : "open";
+const sign = pair => pair.restarting ? "…" : !pair.connected ? "×" : pair.dialledBy === pair.one ? "←" : "↑";
 
 /** One line for each reason: a masternode that is down would fill the page otherwise. */
 function reasons(missing) {
@@ -74,16 +75,18 @@ function matrix({masternodes, pairs}, redraw) {
 }
 
 export function view(page, redraw) {
-  const missing = page.pairs.filter(pair => !pair.connected);
+  const established = page.pairs.filter(pair => pair.connected);
+  const missing = page.pairs.filter(pair => !pair.connected && !pair.restarting);
   const now = chosen && page.pairs.find(pair => id(pair) === id(chosen));
   return html`
     ${verdict(page.verdict)}
     <section>
-      <h2><span id="established">${page.pairs.length - missing.length}</span> of ${count(page.pairs.length, "connection")}</h2>
+      <h2><span id="established">${established.length}</span> of ${count(page.pairs.length, "connection")}</h2>
       ${missing.length === 0 ? "" : reasons(missing)}
       ${page.pairs.length === 0 ? html`<p>A single masternode has no connections.</p>` : matrix(page, redraw)}
       <p id="pair" class="pair">${now ? describe(now) : "Hover over a pair, or use the arrow keys, to see its direction, age and round-trip time."}</p>
       <p class="legend quiet"><span class="swatch there"></span> encrypted <span class="swatch open"></span> not encrypted <span class="swatch missing"></span> missing
+        ${page.restarting.length === 0 ? "" : html`<span class="swatch restarting"></span> restarting in a rollout`}
         ${page.masternodes.length > 24 ? "" : "· The arrow points to the node that was dialled."}</p>
     </section>`;
 }

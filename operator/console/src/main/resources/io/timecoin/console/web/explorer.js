@@ -98,6 +98,7 @@ export const masternode = {
       ${silence ? fact("State", mark(false, "", "unreachable"), silence) : status ? fact("State", mark(status.readiness.ready, "ready", "not ready"), status.readiness.reason) : ""}
       ${registered ? fact("Tier", registered.tier, `${registered.collateral} TIME of collateral`) : fact("Tier", "none", "not registered on the chain")}
       ${status?.version ? fact("Version", status.version, `up for ${span(status.uptimeSeconds)}`) : ""}
+      ${status?.commit ? fact("Commit", html`<span class="hash">${status.commit}</span>`) : ""}
       ${status?.chain ? fact("Height", blockLink(status.chain.height), count(status.chain.missedSlots, "missed slot")) : ""}
       ${status?.peers ? fact("Connections", status.peers.length, `${status.handshakes.completed} of ${status.handshakes.begun} handshakes completed`) : ""}
     </dl>

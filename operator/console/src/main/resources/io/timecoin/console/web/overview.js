@@ -1,6 +1,6 @@
 // The start page: the network's health, recent blocks and masternodes.
 import {html} from "./lib/lit-html.js";
-import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, verdict} from "./common.js";
+import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, shortCommit, verdict} from "./common.js";
 
 export const title = "Overview";
 
@@ -22,31 +22,38 @@ function facts({status, spare, approving, masternodes}) {
   </dl>`;
 }
 
-const rows = masternodes => masternodes.map(one => html`
+function state(one, restarting) {
+  if (one.ready) return mark(true, "ready");
+  if (restarting.includes(one.name)) return html`<span class="mark expected">restarting</span>`;
+  return html`${mark(false, "", one.answers ? "not ready" : "unreachable")} <span class="quiet">${one.reason}</span>`;
+}
+
+const rows = (masternodes, restarting) => masternodes.map(one => html`
   <tr>
     <th scope="row">${masternodeLink(one.name)}</th>
-    <td>${mark(one.ready, "ready", one.answers ? "not ready" : "unreachable")}${one.ready ? "" : html` <span class="quiet">${one.reason}</span>`}</td>
+    <td>${state(one, restarting)}</td>
     <td>${one.tier}</td>
     <td>${one.version}</td>
+    <td><span class="hash" title=${one.commit}>${shortCommit(one.commit)}</span></td>
     <td class="number">${one.answers ? one.height : ""}</td>
     <td>${one.headHash ? hashLink("blocks", one.headHash) : ""}</td>
     <td class="number">${one.answers ? one.peers : ""}</td>
   </tr>`);
 
-const table = masternodes => html`
+const table = (masternodes, restarting) => html`
   <div class="wide"><table>
-    <thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col">Tier</th><th scope="col">Version</th>
+    <thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col">Tier</th><th scope="col">Version</th><th scope="col">Commit</th>
       <th scope="col" class="number">Height</th><th scope="col">Latest block</th><th scope="col" class="number">Peers</th></tr></thead>
-    <tbody>${rows(masternodes)}</tbody>
+    <tbody>${rows(masternodes, restarting)}</tbody>
   </table></div>`;
 
 /** A large network lists the masternodes that are not ready, and collapses the full table. */
-function list(masternodes) {
-  if (masternodes.length <= MANY) return table(masternodes);
+function list({masternodes, restarting}) {
+  if (masternodes.length <= MANY) return table(masternodes, restarting);
   const unready = masternodes.filter(one => !one.ready);
   return html`
-    ${unready.length === 0 ? html`<p>All of them are ready.</p>` : table(unready)}
-    <details><summary>All ${masternodes.length}</summary>${table(masternodes)}</details>`;
+    ${unready.length === 0 ? html`<p>All of them are ready.</p>` : table(unready, restarting)}
+    <details><summary>All ${masternodes.length}</summary>${table(masternodes, restarting)}</details>`;
 }
 
 const standbyRows = (chain, waitsFor) => chain.seats.waiting.map(one => html`
@@ -78,6 +85,6 @@ export const view = page => html`
   </section>
   <section>
     <h2>${count(page.masternodes.length, "masternode")}</h2>
-    ${list(page.masternodes)}
+    ${list(page)}
   </section>
   ${standbys(page.status.chain, page.standbysWaitFor)}`;

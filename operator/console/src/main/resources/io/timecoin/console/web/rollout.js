@@ -1,6 +1,6 @@
 // The rollout page: the current or last rollout, for each masternode.
 import {html} from "./lib/lit-html.js";
-import {ago, count, fact, mark, masternodeLink, moment, seconds, span, verdict} from "./common.js";
+import {ago, count, fact, mark, masternodeLink, moment, seconds, shortCommit, span, verdict} from "./common.js";
 
 export const title = "Rollout";
 
@@ -32,35 +32,62 @@ function buttons(page, key, redraw) {
     return html`<p class="quiet">To pause, promote or roll back a rollout here, open the address that <code>timenet console</code> prints.</p>`;
   }
   const paused = page.spec.rollout?.paused;
-  const back = page.status.stable && page.status.stable.image !== page.spec.image || page.status.history?.length > 1;
+  const back = page.rollback;
   return html`<p class="buttons">
     ${paused
       ? html`<button id="resume" @click=${() => change("resume", key, redraw)}>Resume</button>`
       : html`<button id="pause" @click=${() => change("pause", key, redraw)}>Pause</button>`}
     ${page.held ? html`<button id="promote" @click=${() =>
       confirm("Continue the rollout to every masternode?") && change("promote", key, redraw)}>Promote</button>` : ""}
-    <button id="roll-back" ?disabled=${!back} @click=${() =>
-      confirm("Roll back the last image change on every masternode?") && change("roll-back", key, redraw)}>Roll back</button>
+    <button id="roll-back" ?disabled=${!back.possible} title=${back.text} @click=${() =>
+      confirm(`Do you want to ${back.text}?`) && change("roll-back", key, redraw)}>Roll back</button>
     <span role="status">${outcome}</span></p>`;
 }
 
-function summary({status, spec, held}) {
+/** The stages that say more than the step in the status. */
+const STAGES = {preflight: "Preflight", held: "Held", aborting: "Aborting"};
+
+function step({status: {rollout}, stage}) {
+  return STAGES[stage] ?? (rollout.abortedAt && rollout.step === "RolledBack" ? "Aborted" : rollout.step);
+}
+
+function stepNote({status: {rollout}, spec, stage}) {
+  if (rollout.completedAt) return ago(rollout.completedAt);
+  if (spec.rollout?.paused && stage !== "aborting") return "paused manually";
+  if (stage === "preflight") return `checks the settings of ${rollout.preflight.pools.join(", ")}`;
+  return stage === "held" ? `at the canaries; waits for ${rollout.waitingFor}` : "";
+}
+
+function summary(page) {
+  const {status} = page;
   const {rollout} = status;
   return html`<dl class="facts">
     ${fact("Image", html`<span id="image">${rollout.image}</span>`, rollout.from && rollout.from !== rollout.image ? `from ${rollout.from}` : "")}
-    ${fact("State", html`<span id="step">${rollout.step}</span>`, rollout.completedAt ? ago(rollout.completedAt) : spec.rollout?.paused ? "paused manually" : held ? `held at the canaries; waits for ${rollout.waitingFor}` : "")}
+    ${fact("State", html`<span id="step">${step(page)}</span>`, stepNote(page))}
     ${fact("Wave", `${rollout.wave} of ${rollout.waves}`, rollout.completedAt ? "" : rollout.upgrading?.join(", ") ?? "")}
     ${fact("Blocks", html`<span id="height">${status.chain?.height ?? "–"}</span>`, status.chain?.advancedAt ? `last block ${ago(status.chain.advancedAt)}` : "")}
     ${fact("Missed slots", rollout.missedSlots ?? 0, "since it started")}
     ${fact("Time", span(((rollout.completedAt ? new Date(rollout.completedAt) : Date.now()) - new Date(rollout.startedAt)) / 1000), `from ${moment(rollout.startedAt)}`)}
-  </dl>`;
+  </dl>
+  ${rollout.changes?.length ? html`<p id="changes">Changed: ${rollout.changes.join(", ")}</p>` : ""}`;
 }
 
-const gates = list => html`
-  <h2>Gates of the wave</h2>
-  <ol class="gates" aria-label="Gates of the wave">${list.map(gate => html`
-    <li class=${gate.holds ? "holds" : gate.waitsFor ? "waits" : "open"}>
-      <b>${gate.name}</b> ${gate.holds ? "passed" : gate.waitsFor || "not measured yet"}</li>`)}</ol>`;
+/** Causes come before their effects, so during a restart only the first gate that waits says anything new. */
+function gates(page) {
+  const first = page.gates.find(gate => gate.waitsFor);
+  const expected = page.waveIsRecent && page.verdict.troubles.length === 0;
+  const item = gate => {
+    if (gate.holds) return ["holds", "passed"];
+    if (expected && page.restarting.length > 0 && gate !== first) return ["open", "after the restart"];
+    return gate.waitsFor ? ["waits", gate.waitsFor] : ["open", "not measured yet"];
+  };
+  return html`
+    <h2>Gates of the wave</h2>
+    <ol class="gates ${expected ? "expected" : ""}" aria-label="Gates of the wave">${page.gates.map(gate => {
+      const [style, text] = item(gate);
+      return html`<li class=${style}><b>${gate.name}</b> ${text}</li>`;
+    })}</ol>`;
+}
 
 const STATES = {
   "to come": {label: "pending", style: "idle"},
@@ -69,10 +96,12 @@ const STATES = {
   "as before": {label: "unchanged", style: "idle"},
 };
 
-const masternode = one => html`
+const label = (one, held) => one.failure ? "failed" : held && one.state === "in work" ? "held" : STATES[one.state].label;
+
+const masternode = (one, held) => html`
   <li class="node ${STATES[one.state].style} ${one.failure ? "failed" : ""}">
-    <b>${masternodeLink(one.name)}</b> <span class="state">${one.failure ? "failed" : STATES[one.state].label}</span>
-    <span class="quiet">${one.version} ${one.height ? `at ${one.height}` : ""}</span>
+    <b>${masternodeLink(one.name)}</b> <span class="state">${label(one, held)}</span>
+    <span class="quiet">${one.version} ${shortCommit(one.commit)} ${one.height ? `at ${one.height}` : ""}</span>
     ${one.failure ? html`<p>${one.failure}</p>` : one.waitingFor ? html`<p>${one.waitingFor}</p>` : ""}</li>`;
 
 const waves = plan => html`
@@ -103,9 +132,9 @@ export function view(page, redraw, key) {
     ${buttons(page, key, redraw)}
     ${!status.rollout ? html`<p>There has been no rollout yet.</p>` : html`
       ${summary(page)}
-      ${page.goesOn ? gates(page.gates) : ""}
+      ${page.goesOn && page.stage !== "preflight" ? gates(page) : ""}
       <h2>${count(page.masternodes.length, "masternode")}</h2>
-      <ul class="nodes">${page.masternodes.map(masternode)}</ul>`}
+      <ul class="nodes">${page.masternodes.map(one => masternode(one, page.held))}</ul>`}
     ${status.plan?.length ? waves(status.plan) : ""}
     ${status.history?.length ? history(status.history) : ""}
     <h2>Events</h2>

@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.HoldStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.PreflightStatus;
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +52,57 @@ class DiagnosisTest {
     void onASharedChainTheMasternodesOfAllOwnersCount() {
         assertThat(diagnosis(status(2, 7, 7, 5).build()).sentence())
                 .endsWith("can tolerate losing 2 masternodes.");
+    }
+
+    @Test
+    void aPreflightAHoldAndAnAbortAreNamed() {
+        PreflightStatus running =
+                new PreflightStatus(PreflightStep.RUNNING, List.of("gold"), Instant.EPOCH, null);
+        HoldStatus hold = new HoldStatus(Instant.EPOCH, Instant.EPOCH, null);
+
+        assertThat(sentence(Phase.ROLLING_OUT, rollout(RolloutStep.UPGRADING).preflight(running)))
+                .startsWith("The preflight is checking");
+        assertThat(sentence(Phase.ROLLING_OUT, rollout(RolloutStep.UPGRADING).hold(hold)))
+                .isEqualTo("The rollout of node:2 is held at its canaries.");
+        assertThat(
+                        sentence(
+                                Phase.ROLLING_BACK,
+                                rollout(RolloutStep.ROLLING_BACK).abortedAt(Instant.EPOCH)))
+                .startsWith("The rollout was aborted");
+    }
+
+    @Test
+    void aRolloutThatNoGateFailedSaysHowItEnded() {
+        PreflightStatus failed =
+                new PreflightStatus(PreflightStep.FAILED, List.of("gold"), Instant.EPOCH, "typo");
+
+        assertThat(sentence(Phase.RUNNING, rollout(RolloutStep.ROLLED_BACK).preflight(failed)))
+                .contains("failed its preflight");
+        assertThat(
+                        sentence(
+                                Phase.RUNNING,
+                                rollout(RolloutStep.ROLLED_BACK).abortedAt(Instant.EPOCH)))
+                .isEqualTo("The rollout of node:2 was aborted.");
+    }
+
+    private static RolloutStatus.Builder rollout(RolloutStep step) {
+        return RolloutStatus.builder("new", "node:2", step, Instant.EPOCH);
+    }
+
+    private static String sentence(Phase phase, RolloutStatus.Builder rollout) {
+        Condition incomplete =
+                new ConditionBuilder()
+                        .withType("RolloutComplete")
+                        .withStatus("False")
+                        .withReason(phase == Phase.RUNNING ? "RolledBack" : "InProgress")
+                        .build();
+        return diagnosis(
+                        status(4, 4, 4, 3)
+                                .phase(phase)
+                                .rollout(rollout.build())
+                                .conditions(List.of(incomplete))
+                                .build())
+                .sentence();
     }
 
     private static TimeNetworkStatus.Builder status(

@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Builds the masternode table of a network on Kubernetes from its status and its Pods. */
 record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
     private static final List<String> HEADER =
-            List.of("NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED");
+            List.of("NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED", "COMMIT");
 
     Table table() {
         return new Table(
@@ -46,7 +46,8 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
                         .orElse("no Pod"),
                 member.map(seen -> Long.toString(seen.height())).orElse("-"),
                 member.map(seen -> Integer.toString(seen.peers())).orElse("-"),
-                member.map(seen -> Long.toString(seen.lastSigned())).orElse("-"));
+                member.map(seen -> Long.toString(seen.lastSigned())).orElse("-"),
+                member.map(MemberStatus::commit).map(ResourceText::shortCommit).orElse("-"));
     }
 
     private static String state(Pod pod, String whileUnready) {

@@ -21,7 +21,7 @@ import java.util.function.Function;
 record MasternodeTable(
         Observation observed, boolean supervised, Function<String, String> rpcAddress) {
     private static final List<String> HEADER =
-            List.of("NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC");
+            List.of("NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC", "COMMIT");
 
     Table table() {
         return new Table(HEADER, observed.masternodes().stream().map(this::row).toList());
@@ -40,7 +40,8 @@ record MasternodeTable(
                 answer.map(said -> Long.toString(said.chain().height())).orElse("-"),
                 answer.map(said -> ResourceText.shortHash(said.chain().headHash())).orElse("-"),
                 answer.map(said -> Integer.toString(said.peers().size())).orElse("-"),
-                rpcAddress.apply(node.name()));
+                rpcAddress.apply(node.name()),
+                answer.map(NodeStatus::commit).map(ResourceText::shortCommit).orElse("-"));
     }
 
     private static String pid(String instance) {

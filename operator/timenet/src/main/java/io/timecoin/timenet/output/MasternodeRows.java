@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** Renders the masternode rows of the watch screen, with a connection matrix if it fits. */
 record MasternodeRows(TimeNetworkStatus status) {
     private static final List<String> HEADER =
-            List.of("NODE", "VERSION", "STATE", "HEIGHT", "SIGNED", "PEERS");
+            List.of("NODE", "VERSION", "STATE", "HEIGHT", "SIGNED", "PEERS", "COMMIT");
 
     /** Returns the rows that fit; if some do not, upgrading and unready masternodes come first. */
     List<String> lines(int room, int columns) {
@@ -66,11 +66,13 @@ record MasternodeRows(TimeNetworkStatus status) {
                 state(one),
                 Long.toString(one.height()),
                 Long.toString(one.lastSigned()),
-                Integer.toString(one.peers()));
+                Integer.toString(one.peers()),
+                Optional.ofNullable(one.commit()).map(ResourceText::shortCommit).orElse("-"));
     }
 
     private boolean isNotable(MemberStatus one) {
         return HealthSummary.Progress.ROLLING.text().equals(state(one))
+                || HealthSummary.Progress.HELD.text().equals(state(one))
                 || (!one.ready() && !status.hibernated().contains(one.pod()));
     }
 

@@ -15,7 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Renders {@code timenet status}: a summary line, the masternode table, any unhealthy conditions and released collateral.
+ * Renders {@code timenet status}: a summary line, the masternode table, a rollout's progress, any unhealthy conditions
+ * and warnings, and released collateral.
  *
  * @param displayState the network's state in one word
  * @param masternodes one row per masternode
@@ -26,7 +27,9 @@ public record NetworkReport(
         HealthSummary health = new HealthSummary(status);
         List<String> lines = new ArrayList<>(List.of(summary(health)));
         addSection(lines, masternodes.lines());
+        addSection(lines, StatusLines.rolloutProgress(status).stream().toList());
         addSection(lines, StatusLines.unhealthyConditions(status));
+        addSection(lines, StatusLines.warnings(status).stream().map("warning: "::concat).toList());
         addSection(
                 lines,
                 status.collateral().stream()
@@ -58,13 +61,15 @@ public record NetworkReport(
     }
 
     private static String rules(RulesStatus rules) {
-        String inForce = "rules " + rules.inForce() + " are in force";
+        String inForce = "rule set " + rules.inForce() + " is in force";
         if (rules.next() == null) {
             return inForce;
         }
-        String awaited =
-                rules.waitingFor().isEmpty() ? "a block" : String.join(", ", rules.waitingFor());
-        return "%s; rules %d wait for %s".formatted(inForce, rules.next(), awaited);
+        String when =
+                rules.waitingFor().isEmpty()
+                        ? "with a coming block"
+                        : "after a signal from " + String.join(", ", rules.waitingFor());
+        return "%s; rule set %d activates automatically %s".formatted(inForce, rules.next(), when);
     }
 
     /** Renders the masternodes of other owners on this chain. */

@@ -46,6 +46,7 @@ public record NetworkScreen(
         health.unhealthy().stream()
                 .filter(one -> !rolling || !ConditionType.ROLLOUT_COMPLETE.matches(one))
                 .forEach(one -> page.add(YELLOW, one.getType(), one.getMessage()));
+        health.warnings().forEach(one -> page.add("", "warning", one.getMessage()));
         if (!status.members().isEmpty()) {
             page.lines.add("");
             new MasternodeRows(status)

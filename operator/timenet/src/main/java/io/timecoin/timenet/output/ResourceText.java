@@ -13,6 +13,11 @@ public final class ResourceText {
         return JSON.convertValue(constant, String.class);
     }
 
+    /** Abbreviates a commit's hash, and keeps a suffix such as {@code -dirty}; a dash for an empty one. */
+    public static String shortCommit(String commit) {
+        return commit.isEmpty() ? "-" : commit.replaceFirst("^([0-9a-f]{12})[0-9a-f]+", "$1");
+    }
+
     /** Returns the first 12 characters of a hash. */
     public static String shortHash(String hash) {
         return hash.length() <= 12 ? hash : hash.substring(0, 12);

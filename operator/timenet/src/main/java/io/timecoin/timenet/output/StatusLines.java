@@ -8,6 +8,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -114,6 +115,19 @@ public final class StatusLines {
     /** Formats the unhealthy conditions. */
     public static List<String> unhealthyConditions(TimeNetworkStatus status) {
         return new HealthSummary(status).unhealthy().stream().map(StatusLines::describe).toList();
+    }
+
+    /** Formats the conditions that name a risk rather than a fault. */
+    public static List<String> warnings(TimeNetworkStatus status) {
+        return new HealthSummary(status).warnings().stream().map(StatusLines::describe).toList();
+    }
+
+    /** Describes how far a rollout is; empty if there is none, or if an unhealthy condition describes it. */
+    public static Optional<String> rolloutProgress(TimeNetworkStatus status) {
+        return new HealthSummary(status)
+                .rolloutProgress()
+                .flatMap(RolloutProgress::message)
+                .map(message -> "rollout in progress: " + message);
     }
 
     private static String describe(Condition one) {

@@ -1,7 +1,11 @@
 package io.timecoin.timenet.report;
 
 import io.timecoin.cli.Table;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.output.NetworkReport;
+import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.output.StatusLines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +24,7 @@ import java.util.stream.Collectors;
  */
 record Summary(
         String title, Optional<NetworkReport> health, List<String> problems, List<Note> failures) {
-    /** Keeps the three sections within a page. */
+    /** Keeps the sections that can be long within a page. */
     private static final int MAX_SECTION_LINES = 14;
 
     /** The number of parts that are named for one cause. */
@@ -35,6 +39,14 @@ record Summary(
             lines.addAll(List.of("", "The status shows nothing unhealthy."));
         }
         addSection(lines, "Unhealthy:", unhealthy, "overview.txt");
+        Optional<TimeNetworkStatus> status = health.map(NetworkReport::status);
+        addSection(
+                lines,
+                "Warnings:",
+                status.map(StatusLines::warnings).orElse(List.of()),
+                "overview.txt");
+        addSection(
+                lines, "Rollout:", status.map(Summary::rollout).orElse(List.of()), "overview.txt");
         addSection(lines, "Masternodes that are not ready:", unready, "overview.txt");
         addSection(lines, "Not collected:", failuresByCause(), "notes.txt");
         return List.copyOf(lines);
@@ -48,6 +60,24 @@ record Summary(
             lines.add("the network has no status yet");
         } else {
             lines.addAll(StatusLines.unhealthyConditions(health.get().status()));
+        }
+        return lines;
+    }
+
+    /** Describes the last rollout, unless it completed. */
+    private static List<String> rollout(TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        if (rollout == null || rollout.step() == RolloutStep.COMPLETE) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(rollout.image() + ", step " + ResourceText.of(rollout.step()));
+        StatusLines.rolloutProgress(status).ifPresent(lines::add);
+        if (rollout.failure() != null) {
+            lines.add("failure: " + rollout.failure());
+        }
+        if (!rollout.changes().isEmpty()) {
+            lines.add("changes: " + String.join(", ", rollout.changes()));
         }
         return lines;
     }

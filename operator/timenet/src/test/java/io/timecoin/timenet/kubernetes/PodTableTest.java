@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PodTableTest {
     private static final MemberStatus GOLD =
-            new MemberStatus("gold-0", "gold", null, null, "1.0.0", null, true, 7, 3, "3/3", 6);
+            new MemberStatus("gold-0", "gold", null, null, "1.0.0", null, true, 7, 3, "3/3", 6, null, "0123456789abcdef-dirty", null);
 
     @Test
     void aMasternodeIsShownWithItsWorkerAndWhatTheOperatorSaw() {
@@ -32,7 +32,8 @@ class PodTableTest {
                                         "ready",
                                         "7",
                                         "3",
-                                        "6"));
+                                        "6",
+                                        "0123456789ab-dirty"));
     }
 
     @Test

@@ -25,6 +25,16 @@ class MasternodeTableTest {
                 .contains("not responding");
     }
 
+    @Test
+    void theCommitComesAfterTheColumnsThatScriptsRead() {
+        String answer = "{\"nodeId\": \"01\", \"commit\": \"cc40e74d\", \"chain\": {\"height\": 1}}";
+
+        List<String> row = row(Health.fromResponse(answer, Instant.EPOCH, "7@0"));
+
+        assertThat(row.get(3)).isEqualTo("7");
+        assertThat(row).endsWith("http://127.0.0.1:24101", "cc40e74d");
+    }
+
     private static List<String> row(Health health) {
         Masternode running =
                 new Masternode(

@@ -35,11 +35,11 @@ class NetworkScreenTest {
                         "gates      2 of 3 passed: version, agreement",
                         "waits for  ready: node-1 has height 100 of 120",
                         "",
-                        "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS",
-                        "node-0  1.0.1    done     120     119     3      \\",
-                        "node-1  1.0.0    rolling  120     119     3      · \\",
-                        "node-2  1.0.0    pending  120     119     3      X · \\",
-                        "node-3  1.0.0    pending  120     119     3      · · · \\");
+                        "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS  COMMIT",
+                        "node-0  1.0.1    done     120     119     3      bbbbbbb  \\",
+                        "node-1  1.0.0    rolling  120     119     3      aaaaaaa  · \\",
+                        "node-2  1.0.0    pending  120     119     3      aaaaaaa  X · \\",
+                        "node-3  1.0.0    pending  120     119     3      aaaaaaa  · · · \\");
     }
 
     @ParameterizedTest
@@ -54,9 +54,9 @@ class NetworkScreenTest {
     void whereThereIsNoRoomTheOneInWorkStaysAndTheOthersAreCounted() {
         assertThat(lines(rollingOut(100), new Screen.Size(11, 80)))
                 .endsWith(
-                        "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS",
-                        "node-1  1.0.0    rolling  120     119     99",
-                        "node-0  1.0.1    done     120     119     99",
+                        "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS  COMMIT",
+                        "node-1  1.0.0    rolling  120     119     99     aaaaaaa",
+                        "node-0  1.0.1    done     120     119     99     bbbbbbb",
                         "and 98 pending");
     }
 
@@ -162,7 +162,9 @@ class NetworkScreenTest {
                                 120,
                                 Math.max(count - 1, 0),
                                 null,
-                                119))
+                                119,
+                                null,
+                                i == 0 ? "bbbbbbb" : "aaaaaaa", null))
                 .toList();
     }
 }

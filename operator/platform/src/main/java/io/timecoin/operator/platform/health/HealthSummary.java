@@ -42,6 +42,8 @@ public record HealthSummary(TimeNetworkStatus status) {
     public enum Progress {
         PENDING,
         ROLLING,
+        /** It is a canary at which the rollout holds. */
+        HELD,
         DONE,
         /** The rollout has ended, and the masternode does not run its revision. */
         UNCHANGED;
@@ -70,9 +72,17 @@ public record HealthSummary(TimeNetworkStatus status) {
         return Objects.requireNonNullElse(status.phase(), Phase.PENDING);
     }
 
-    /** Returns the conditions that need attention, in the order of the status. */
+    /** Returns the conditions that need attention, in the order of the status. A rollout's expected effects need none. */
     public List<Condition> unhealthy() {
-        return UnhealthyConditions.of(status);
+        Optional<RolloutProgress> progress = rolloutProgress();
+        return UnhealthyConditions.of(status).stream()
+                .filter(condition -> progress.filter(now -> now.explains(condition)).isEmpty())
+                .toList();
+    }
+
+    /** Returns the conditions that name a risk, and do not affect the {@link #level}. */
+    public List<Condition> warnings() {
+        return UnhealthyConditions.warnings(status);
     }
 
     /** Returns the condition of this type, if it needs attention. */
@@ -125,6 +135,16 @@ public record HealthSummary(TimeNetworkStatus status) {
         return rollout().filter(rollout -> rollout.completedAt() == null);
     }
 
+    /** Returns how far the rollout is; empty once it has ended or failed. */
+    public Optional<RolloutProgress> rolloutProgress() {
+        return RolloutProgress.of(status);
+    }
+
+    /** Returns the masternodes that are expected to be down or unready, because a wave restarts them. */
+    public List<String> restarting() {
+        return rolloutProgress().map(RolloutProgress::restarting).orElse(List.of());
+    }
+
     /** Returns the rollout that is held at its canaries. */
     public Optional<RolloutStatus> heldRollout() {
         return rollout().filter(rollout -> Promotions.hold(rollout).isPresent());
@@ -142,7 +162,7 @@ public record HealthSummary(TimeNetworkStatus status) {
             return upgraded ? Progress.DONE : Progress.UNCHANGED;
         }
         if (rollout.upgrading().contains(name)) {
-            return Progress.ROLLING;
+            return Promotions.hold(rollout).isPresent() ? Progress.HELD : Progress.ROLLING;
         }
         boolean isRollback =
                 rollout.step() == RolloutStep.ROLLING_BACK

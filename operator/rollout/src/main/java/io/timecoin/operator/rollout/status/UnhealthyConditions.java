@@ -14,8 +14,19 @@ public final class UnhealthyConditions {
         return status.conditions().stream().filter(condition -> !isHealthy(condition)).toList();
     }
 
+    /**
+     * Returns the conditions that name a risk rather than a fault. They never make a network unhealthy, because {@code
+     * MasternodesSpread} is always False on a single-node cluster.
+     */
+    public static List<Condition> warnings(TimeNetworkStatus status) {
+        return ConditionType.MASTERNODES_SPREAD
+                .findIn(status)
+                .filter(ConditionStatus.FALSE::matches)
+                .stream()
+                .toList();
+    }
+
     private static boolean isHealthy(Condition condition) {
-        // MasternodesSpread is always False on a single-node cluster.
         if (Kstatus.isSummary(condition) || ConditionType.MASTERNODES_SPREAD.matches(condition)) {
             return true;
         }

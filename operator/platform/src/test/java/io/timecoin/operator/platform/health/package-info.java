@@ -1,0 +1,4 @@
+@NullMarked
+package io.timecoin.operator.platform.health;
+
+import org.jspecify.annotations.NullMarked;

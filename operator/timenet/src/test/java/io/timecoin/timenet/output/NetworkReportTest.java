@@ -1,0 +1,70 @@
+package io.timecoin.timenet.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.timecoin.cli.Table;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.RulesStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NetworkReportTest {
+    @Test
+    void aRestartIsProgressAndAHostWithTooManyMasternodesAWarning() {
+        TimeNetworkStatus status =
+                TimeNetworkStatus.builder()
+                        .rollout(
+                                RolloutStatus.builder(
+                                                "new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
+                                        .upgrading(List.of("free-0"))
+                                        .build())
+                        .connections(
+                                new ConnectionCounts(6, 5, 0, null, List.of("free-0 with gold-0")))
+                        .conditions(
+                                List.of(
+                                        no("HandshakesHealthy", "ConnectionsMissing", "5/6"),
+                                        no("RolloutComplete", "InProgress", "wave 1/4"),
+                                        no("MasternodesSpread", "HostHoldsTooMany", "one host")))
+                        .build();
+
+        assertThat(lines(status))
+                .endsWith(
+                        "NODE",
+                        "",
+                        "rollout in progress: wave 1/4",
+                        "",
+                        "warning: MasternodesSpread False (HostHoldsTooMany): one host");
+    }
+
+    @Test
+    void aPendingRuleSetNeedsNoAction() {
+        ChainStatus chain =
+                new ChainStatus(4, null, null, null, 4, 3, null, 0)
+                        .withMasternodes(4, 0, List.of(), new RulesStatus(1, 2, List.of("gold-0")));
+
+        assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))
+                .endsWith(
+                        "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
+    }
+
+    private static List<String> lines(TimeNetworkStatus status) {
+        return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of()))
+                .lines();
+    }
+
+    private static Condition no(String type, String reason, String message) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus("False")
+                .withReason(reason)
+                .withMessage(message)
+                .build();
+    }
+}
