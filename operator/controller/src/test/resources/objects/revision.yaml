@@ -92,6 +92,7 @@ data:
               port: "rpc"
             periodSeconds: 2
             timeoutSeconds: 2
+          terminationMessagePolicy: "FallbackToLogsOnError"
           volumeMounts:
           - mountPath: "/var/lib/time"
             name: "data"

@@ -112,6 +112,7 @@ spec:
             port: "rpc"
           periodSeconds: 2
           timeoutSeconds: 2
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/var/lib/time"
           name: "data"

@@ -91,7 +91,7 @@ public final class Observer implements AutoCloseable {
                 pod.filter(PodStatusView::isReady).isPresent(),
                 pod.flatMap(this::zone),
                 pod.filter(PodStatusView::isRunning)
-                        .map(running -> pollHealth(network, running.pod()))
+                        .map(running -> pollHealth(network, running))
                         .orElseGet(Health.NotRunning::new),
                 alike,
                 pod.map(PodStatusView::pod)
@@ -111,11 +111,16 @@ public final class Observer implements AutoCloseable {
         return pod.zone().or(() -> pod.host().flatMap(hosts::zone));
     }
 
-    private Health pollHealth(TimeNetwork network, Pod pod) {
-        Optional<URI> rpc = rpc(network, pod);
-        return rpc.isPresent()
-                ? nodes.health(rpc.get(), pod.getMetadata().getUid())
-                : new Health.Unreachable("the Pod has no address yet");
+    /** A crashing node runs briefly after each restart, and its wave may fail just then. */
+    private Health pollHealth(TimeNetwork network, PodStatusView pod) {
+        Health health =
+                rpc(network, pod.pod())
+                        .map(rpc -> nodes.health(rpc, pod.pod().getMetadata().getUid()))
+                        .orElseGet(() -> new Health.Unreachable("the Pod has no address yet"));
+        Optional<String> ended = pod.lastTermination();
+        return health instanceof Health.Unreachable(String cause, boolean isSlow) && ended.isPresent()
+                ? new Health.Unreachable(cause + "; " + ended.get(), isSlow)
+                : health;
     }
 
     /** Returns access to the first ready node in Pod name order, which faucets and load generators also try first. */

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.timecoin.operator.platform.NodeError;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.ContainerState.Running;
@@ -15,14 +16,15 @@ import io.timecoin.operator.rollout.network.ContainerState.Stopped;
 import io.timecoin.operator.rollout.network.ContainerState.Waiting;
 import io.timecoin.operator.rollout.network.Instance;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Translates a Pod's status into the types of the rollout core. */
 record PodStatusView(Pod pod) {
-    /** Kubernetes messages are truncated to this many characters. */
-    private static final int MESSAGE_LENGTH = 160;
+    /** Kubernetes messages are truncated to this many characters; a pull error names its cause last. */
+    private static final int MESSAGE_LENGTH = 400;
 
     /** Waiting reason of a container that waits for earlier init containers. */
     private static final String INITIALIZING = "PodInitializing";
@@ -88,54 +90,65 @@ record PodStatusView(Pod pod) {
                                 .isPresent());
     }
 
+    /** A container that has just ended is not waiting yet. The kubelet's back-off message does not say why it ended. */
     private static Waiting waiting(ContainerStatus status) {
-        ContainerStateWaiting waiting = status.getState().getWaiting();
-        if (waiting == null) {
-            return new Waiting("Restarting");
-        }
-        String reason = Optional.ofNullable(waiting.getReason()).orElse("Waiting");
-        String message = reason.equals(CRASH_LOOP) ? lastTermination(status) : waiting.getMessage();
+        Optional<ContainerStateWaiting> waiting = Optional.ofNullable(status.getState().getWaiting());
+        String reason =
+                waiting.map(known -> Objects.requireNonNullElse(known.getReason(), "Waiting"))
+                        .orElse("Restarting");
+        Optional<String> container =
+                Optional.of(status.getName())
+                        .filter(name -> !Names.CONTAINER.equals(name))
+                        .map(name -> "container " + name);
+        Optional<String> detail =
+                waiting.isEmpty() || reason.equals(CRASH_LOOP)
+                        ? lastTermination(status)
+                        : waiting.map(ContainerStateWaiting::getMessage).flatMap(PodStatusView::oneLine);
         return new Waiting(
-                Names.CONTAINER.equals(status.getName())
-                        ? withMessage(reason, message)
-                        : withMessage(
-                                reason,
-                                "container %s%s"
-                                        .formatted(
-                                                status.getName(),
-                                                message == null ? "" : ": " + message)));
+                Stream.of(Optional.of(reason), container, detail)
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining(": ")));
     }
 
-    /** Describes the container's last termination, which is more useful than the kubelet's back-off message. */
-    private static @Nullable String lastTermination(ContainerStatus status) {
-        ContainerStateTerminated ended =
-                status.getLastState() == null ? null : status.getLastState().getTerminated();
-        if (ended == null) {
-            return null;
-        }
-        String message =
-                Optional.ofNullable(ended.getMessage()).map(text -> ": " + text).orElse("");
+    /** Describes how the node's process ended last, if it has. */
+    Optional<String> lastTermination() {
+        return container().flatMap(PodStatusView::lastTermination);
+    }
+
+    private static Optional<String> lastTermination(ContainerStatus status) {
+        return Optional.ofNullable(status.getState())
+                .map(ContainerState::getTerminated)
+                .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated))
+                .map(PodStatusView::describe);
+    }
+
+    private static String describe(ContainerStateTerminated ended) {
+        String error =
+                Optional.ofNullable(ended.getMessage())
+                        .flatMap(NodeError::lastIn)
+                        .map(text -> ": " + text)
+                        .orElse("");
         return "it ended last with exit code %d (%s)%s"
-                .formatted(ended.getExitCode(), ended.getReason(), message);
+                .formatted(ended.getExitCode(), ended.getReason(), error);
     }
 
     private String schedulingReason() {
         return conditions("PodScheduled")
                 .filter(placed -> "False".equals(placed.getStatus()))
                 .findFirst()
-                .map(placed -> withMessage("Unschedulable", placed.getMessage()))
+                .map(placed ->
+                        Optional.ofNullable(placed.getMessage())
+                                .flatMap(PodStatusView::oneLine)
+                                .map(message -> "Unschedulable: " + message)
+                                .orElse("Unschedulable"))
                 .orElse("ContainerCreating");
     }
 
-    /** Appends the scheduler's or kubelet's message to the reason. */
-    private static String withMessage(String reason, @Nullable String message) {
-        if (message == null || message.isBlank()) {
-            return reason;
-        }
-        String line = message.strip().replaceAll("\\s+", " ");
-        return reason
-                + ": "
-                + (line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);
+    /** Shortens the scheduler's or kubelet's message; empty if it is blank. */
+    private static Optional<String> oneLine(String message) {
+        return Optional.of(message.strip().replaceAll("\\s+", " "))
+                .filter(line -> !line.isEmpty())
+                .map(line -> line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);
     }
 
     /** Returns when the running container started, or else when the Pod was created. */

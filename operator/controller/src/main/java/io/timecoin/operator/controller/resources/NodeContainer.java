@@ -16,6 +16,7 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +24,9 @@ import java.util.TreeMap;
 
 /** Builds a node's container, with its ports, probes and resources. */
 public final class NodeContainer {
+    /** The termination message policy with which a failed container's status has the end of its log. */
+    public static final String QUOTE_LOG = "FallbackToLogsOnError";
+
     /** Ten minutes to open a large database; only then may liveness restart it. */
     private static final int STARTUP_FAILURES = 300;
 
@@ -73,6 +77,8 @@ public final class NodeContainer {
                 .withProtocol("TCP")
                 .endPort()
                 .withResources(resources(pool))
+                // A rollback deletes the Pod with its log, so the status must quote the error before.
+                .withTerminationMessagePolicy(QUOTE_LOG)
                 .withSecurityContext(
                         restrictedSecurityContext().withReadOnlyRootFilesystem(true).build())
                 .withStartupProbe(probe("/health/live", STARTUP_PERIOD_SECONDS, STARTUP_FAILURES))
@@ -109,6 +115,15 @@ public final class NodeContainer {
                         .withLimits(LIMITS)
                         .build()
                 : wanted;
+    }
+
+    /** Lowers the requests to those of an idle node, so that a short command fits on a host beside a masternode. */
+    public static ResourceRequirements withSmallRequests(ResourceRequirements resources) {
+        SortedMap<String, Quantity> requests = new TreeMap<>(resources.getLimits());
+        requests.putAll(resources.getRequests());
+        requests.replaceAll(
+                (name, wanted) -> Collections.min(List.of(wanted, REQUESTS.getOrDefault(name, wanted))));
+        return new ResourceRequirementsBuilder(resources).withRequests(requests).build();
     }
 
     /** Returns the container security context that the restricted Pod Security Standard requires. */

@@ -101,6 +101,9 @@ final class PodTemplate {
                 .editSpec()
                 .withTerminationGracePeriodSeconds(null)
                 .withAffinity(HostAntiAffinity.addTo(template.getSpec().getAffinity(), network))
+                .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
+                .withTerminationMessagePolicy(null)
+                .endContainer()
                 .endSpec()
                 .build();
     }
@@ -167,8 +170,8 @@ final class PodTemplate {
         mounts.put("genesis", GENESIS_DIRECTORY);
         mounts.put(Names.KEY_VOLUME, KEY_DIRECTORY);
         mounts.put("peers", PEERS_DIRECTORY);
-        mounts.put("settings", SETTINGS_FILE);
-        mounts.put("tmp", "/tmp");
+        mounts.put(Names.SETTINGS_VOLUME, SETTINGS_FILE);
+        mounts.put(Names.TMP_VOLUME, "/tmp");
         return mounts;
     }
 
@@ -177,7 +180,7 @@ final class PodTemplate {
         return List.of(
                 genesis(network, names),
                 configMap("peers", names.peers()),
-                configMap("settings", names.settings(settings.hash())),
+                configMap(Names.SETTINGS_VOLUME, names.settings(settings.hash())),
                 new VolumeBuilder()
                         .withName(Names.KEY_VOLUME)
                         .withNewSecret()
@@ -185,7 +188,7 @@ final class PodTemplate {
                         .endSecret()
                         .build(),
                 new VolumeBuilder()
-                        .withName("tmp")
+                        .withName(Names.TMP_VOLUME)
                         .withNewEmptyDir()
                         .withSizeLimit(new Quantity("128Mi"))
                         .endEmptyDir()

@@ -40,6 +40,23 @@ class PodStatusViewTest {
                                 "CrashLoopBackOff: container proxy: it ended last with exit code 3 (Error)"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "state: {waiting: {reason: CrashLoopBackOff}}, lastState | CrashLoopBackOff",
+                "state | Restarting"
+            })
+    void aCrashedNodeIsToldWithTheErrorAtTheEndOfItsLog(String field, String reason) {
+        String log = "{}\\n".repeat(200) + "time-node: key.pem: there is no such key file\\n";
+        PodStatusView pod =
+                pod("", "{name: node, %s: {terminated: {exitCode: 2, reason: Error, message: \"%s\"}}}".formatted(field, log));
+        String end = "it ended last with exit code 2 (Error): key.pem: there is no such key file";
+
+        assertThat(pod.state()).isEqualTo(new Waiting(reason + ": " + end));
+        assertThat(pod.lastTermination()).contains(end);
+    }
+
     @Test
     void aNodeThatRunsDoesSoWhateverItsSidecarDoes() {
         assertThat(

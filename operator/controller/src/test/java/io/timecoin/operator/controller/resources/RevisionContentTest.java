@@ -58,6 +58,17 @@ class RevisionContentTest {
     }
 
     @Test
+    void aRevisionOfAnOperatorThatQuotesNoCrashRestartsNobody() {
+        RevisionContent earlier = revision(NETWORK);
+        earlier.pools()
+                .values()
+                .forEach(pod -> pod.getSpec().getContainers().getFirst().setTerminationMessagePolicy(null));
+
+        assertThat(revision(NETWORK)).isNotEqualTo(earlier);
+        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", "testnet")).isTrue();
+    }
+
+    @Test
     void tlsIsARolloutThatChangesNoSettingWhichOlderImagesWouldRefuse() {
         RevisionContent plain = revision(NETWORK);
         RevisionContent secured = revision(NETWORK + "  rpc: {tls: {secretName: rpc-cert}}\n");

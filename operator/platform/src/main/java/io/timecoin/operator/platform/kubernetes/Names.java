@@ -20,6 +20,12 @@ public record Names(String network) {
     /** Volume with the masternode's key. */
     public static final String KEY_VOLUME = "key";
 
+    /** Volume with the node's settings file. */
+    public static final String SETTINGS_VOLUME = "settings";
+
+    /** Volume for the node's temporary files. */
+    public static final String TMP_VOLUME = "tmp";
+
     /** Entry of the ConfigMap with the genesis. */
     public static final String GENESIS_ENTRY = "genesis.json";
 
@@ -129,6 +135,11 @@ public record Names(String network) {
     /** Job that repairs the data of a masternode. */
     public String repairJob() {
         return network + "-repair";
+    }
+
+    /** Job of a preflight check, by its hash. With the longest network name, 48 characters, it has the 63 that a Job may have. */
+    public String preflightJob(String hash) {
+        return network + "-check-" + hash.substring(0, 8);
     }
 
     /** Job that fills the volume of a masternode from a backup. */
