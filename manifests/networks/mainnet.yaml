@@ -3,8 +3,8 @@
 # Images before 1.1.0 do not start with TIME_LOG_FORMAT=ecs: remove it in the same change that goes back to one.
 #
 # Before you apply it, replace each rewardAddress with an address of your own wallet. Nobody has the key of this
-# placeholder, so its rewards are lost, and the field cannot change later. Without the field, rewards pile up on the
-# signing keys in the cluster.
+# placeholder, so the operator creates no genesis with it. The field cannot change later; without it, rewards pile up on
+# the signing keys in the cluster. The chain starts without coins: see "Fund a new Mainnet" in docs/production.md.
 #
 # Enable collateralAddress, with an address of a wallet outside the cluster, so that no key in the cluster can spend the
 # collateral of masternodes that you add later (docs/security.md). It cannot be added to an existing pool.

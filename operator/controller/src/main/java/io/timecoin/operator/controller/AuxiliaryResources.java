@@ -16,6 +16,7 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
+import io.timecoin.operator.platform.PlaceholderAddress;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
@@ -40,6 +41,8 @@ record AuxiliaryResources(
                     ConditionReason.VOLUME_LOST,
                     ConditionReason.RECLAIM_REFUSED,
                     ConditionReason.VARIABLE_IGNORED,
+                    ConditionReason.PLACEHOLDER_ADDRESS,
+                    ConditionReason.CRD_MISSING,
                     ConditionReason.BACKUP_FAILED,
                     ConditionReason.BACKUP_OVERDUE,
                     ConditionReason.CREDENTIALS_MISSING,
@@ -54,6 +57,7 @@ record AuxiliaryResources(
         ConditionResult growth = new VolumeExpansion(network, cluster, applier, classes).expand();
         results.add(volumes.find().or(this::reclaimRefusal).orElse(growth));
         NodeEnvironment.ignored(network).ifPresent(results::add);
+        PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
         Optional<RevisionContent> stable =
                 Optional.ofNullable(stored.stable())
                         .map(StableRevision::revision)

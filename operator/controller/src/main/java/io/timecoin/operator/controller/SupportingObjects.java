@@ -27,6 +27,9 @@ import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,14 +80,22 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
                 cluster.find(ConfigMap.class, cluster.names().peers()));
     }
 
-    /** Applies or deletes the ServiceMonitor. Does nothing in a cluster without the Prometheus operator. */
-    void applyMonitor(KubernetesClient client) throws IncidentException {
+    /** Applies or deletes the ServiceMonitor. Returns a condition if the cluster lacks its kind. */
+    Optional<ConditionResult> applyMonitor(KubernetesClient client) throws IncidentException {
         HasMetadata monitor = ServiceMonitors.of(network);
         if (!ServiceMonitors.isWanted(network)) {
             applier.deleteUnwatched(monitor);
         } else if (client.supports(ServiceMonitors.API_VERSION, ServiceMonitors.KIND)) {
             applier.apply(monitor, applier.read(monitor));
+        } else {
+            return Optional.of(
+                    ConditionResult.no(
+                            ConditionType.MONITORED,
+                            ConditionReason.CRD_MISSING,
+                            "monitoring.serviceMonitor is true, but the cluster has no kind %s of %s: install the Prometheus operator, or unset the field"
+                                    .formatted(ServiceMonitors.KIND, ServiceMonitors.API_VERSION)));
         }
+        return Optional.empty();
     }
 
     /**

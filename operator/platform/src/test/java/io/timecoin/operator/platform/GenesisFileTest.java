@@ -10,6 +10,9 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,31 @@ class GenesisFileTest {
         assertThatThrownBy(() -> GenesisFile.render(network, prepared, CREATED))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("allocations[0].address");
+    }
+
+    @Test
+    void theMainnetExampleIsRefusedUntilItsPlaceholdersAreReplaced() throws IOException {
+        String example = Files.readString(Path.of("../../manifests/networks/mainnet.yaml"));
+        TimeNetwork unchanged = TimeNetworkCodec.parse(example);
+        String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
+        TimeNetwork edited = TimeNetworkCodec.parse(example.replaceAll("TIME1ChangeThis\\w+", own));
+
+        assertThatThrownBy(() -> GenesisFile.render(unchanged, prepare(unchanged), CREATED))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("rewardAddress of gold, silver, bronze is the example's placeholder");
+        assertThat(PlaceholderAddress.warning(unchanged.getSpec())).isPresent();
+        assertThat(Genesis.parse(GenesisFile.render(edited, prepare(edited), CREATED)).members())
+                .extracting(Member::rewardAddress)
+                .containsOnly(own);
+        assertThat(PlaceholderAddress.warning(edited.getSpec())).isEmpty();
+    }
+
+    @Test
+    void anAllocationToThePlaceholderIsRefused() {
+        TimeNetwork network = allocating("TIME0ChangeThisToYourAddressXXXXZHmUky", "1");
+
+        assertThatThrownBy(() -> GenesisFile.render(network, prepare(network), CREATED))
+                .hasMessageContaining("chain.allocations pays the example's placeholder");
     }
 
     @Test

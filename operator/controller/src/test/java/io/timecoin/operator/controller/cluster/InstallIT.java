@@ -14,7 +14,12 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.rollout.simulation.Behaviour;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +29,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,17 +194,14 @@ class InstallIT {
     @ParameterizedTest
     @ValueSource(strings = {"testnet", "mixed-tiers", "mainnet"})
     void everyExampleOfANetworkIsAcceptedAndItsObjectsToo(
-            String example, ApiServer.Running server) {
+            String example, ApiServer.Running server, @TempDir Path folder) throws IOException {
+        String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
+        String text = Files.readString(MANIFESTS.resolve("networks/" + example + ".yaml"));
+        Path edited = Files.writeString(folder.resolve("network.yaml"), text.replaceAll("TIME1ChangeThis\\w+", own));
         try (TestCluster cluster = new TestCluster(server)) {
             // The examples have masternodes that the scripted nodes do not know.
             cluster.stopControllers();
-            String printed =
-                    server.kubectl(
-                            "apply",
-                            "-n",
-                            cluster.namespace(),
-                            "-f",
-                            MANIFESTS.resolve("networks/" + example + ".yaml").toString());
+            String printed = server.kubectl("apply", "-n", cluster.namespace(), "-f", edited.toString());
 
             assertThat(printed).contains("created");
             cluster.awaitTrue(

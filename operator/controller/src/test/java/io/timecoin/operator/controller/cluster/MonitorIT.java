@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.rollout.simulation.Behaviour;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,14 +32,19 @@ class MonitorIT {
             """;
 
     @Test
-    void itFollowsTheSpecWithTheRightsOfTheOperator(ApiServer.Running server) {
-        server.apply(DEFINITION);
+    void itIsReportedMissingUntilItsKindExistsAndThenFollowsTheSpec(ApiServer.Running server) {
         try (TestCluster cluster = TestCluster.installed(server)) {
             cluster.apply(
                     TestCluster.YAML
                             + "  monitoring: {serviceMonitor: true, labels: {release: prometheus}}\n",
                     Behaviour.GOOD);
-            cluster.awaitTrue("monitored", () -> monitor(cluster).isPresent());
+            assertThat(cluster.awaitCondition("Monitored", "CrdMissing").getMessage())
+                    .contains("install the Prometheus operator");
+            cluster.awaitEvents("CrdMissing");
+
+            server.apply(DEFINITION);
+
+            cluster.await("monitored", status -> ConditionType.MONITORED.findIn(status).isEmpty());
             assertThat(monitor(cluster).orElseThrow().getMetadata().getLabels())
                     .containsEntry("release", "prometheus");
 

@@ -95,6 +95,10 @@ public enum ConditionReason {
     RECLAIM_REFUSED("ReclaimRefused"),
     /** A pool's {@code env} has variables that the operator sets itself. */
     VARIABLE_IGNORED("VariableIgnored"),
+    /** A pool's {@code rewardAddress} is the placeholder of the example. */
+    PLACEHOLDER_ADDRESS("PlaceholderAddress"),
+    /** The cluster lacks the CRD of an object that the spec asks for. */
+    CRD_MISSING("CrdMissing"),
     /** No backup has completed yet. */
     NO_BACKUP_YET("NoBackupYet"),
     /** The last backup Job failed. */

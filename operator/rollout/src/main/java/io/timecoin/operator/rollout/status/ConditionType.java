@@ -33,6 +33,10 @@ public enum ConditionType {
     VOLUMES_MATCH("VolumesMatch"),
     /** Present only while a pool's {@code env} has variables that are ignored. */
     VARIABLES_APPLIED("VariablesApplied"),
+    /** Present only while a pool's rewards go to an address whose key nobody has. */
+    REWARDS_SPENDABLE("RewardsSpendable"),
+    /** Present only while the ServiceMonitor that the spec asks for cannot be created. */
+    MONITORED("Monitored"),
     /** The last scheduled backup completed in time; only with {@code spec.backup}. */
     BACKED_UP("BackedUp"),
     /** The console's Pod is ready; only while the console is enabled. */

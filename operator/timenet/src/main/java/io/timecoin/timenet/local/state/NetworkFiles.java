@@ -10,6 +10,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.platform.PlaceholderAddress;
 import io.timecoin.operator.platform.TestnetFunding;
 import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -118,6 +119,8 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
                                     .formatted(network.name(), known.base()));
             ports = known;
         }
+        PlaceholderAddress.warning(wanted.getSpec())
+                .ifPresent(warning -> context.terminal().printErr(warning.message()));
         requireFree(ports);
         StateFiles.write(network.ports(), ports);
         new NodeProvisioner(network, ports).prepare(wanted);
