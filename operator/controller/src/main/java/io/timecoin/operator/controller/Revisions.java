@@ -57,15 +57,27 @@ final class Revisions {
         this.desired = Revision.of(network.getSpec()).id();
     }
 
-    /** Returns the desired revision, if it is not stored yet. */
+    /**
+     * Returns the desired revision, if it is not stored yet, or is stored without a dropped pool that still has
+     * masternodes. That happens when the spec returns to what it was before the pool was added.
+     */
     Optional<RevisionContent> findNew(List<MasternodeIdentity> masternodes) {
         if (cluster.find(ControllerRevision.class, names.revision(desired)).isPresent()) {
-            return Optional.empty();
+            return find(desired)
+                    .flatMap(stored ->
+                            Optional.of(withDroppedPools(stored, masternodes))
+                                    .filter(whole -> !whole.equals(stored)));
         }
         RevisionContent content = RevisionContent.of(network);
-        if (applier.isOpenShift()) {
-            content = content.withPlatformAssignedUsers();
-        }
+        return Optional.of(
+                withDroppedPools(
+                        applier.isOpenShift() ? content.withPlatformAssignedUsers() : content,
+                        masternodes));
+    }
+
+    private RevisionContent withDroppedPools(
+            RevisionContent revision, List<MasternodeIdentity> masternodes) {
+        RevisionContent content = revision;
         for (MasternodeIdentity masternode : masternodes) {
             if (!content.hasPool(masternode.pool())) {
                 Optional<RevisionContent> current = currentOf(masternode);
@@ -74,14 +86,15 @@ final class Revisions {
                 }
             }
         }
-        return Optional.of(content);
+        return content;
     }
 
-    /** Stores a revision and the settings ConfigMaps that its Pods mount. */
+    /** Stores a revision and the settings ConfigMaps that its Pods mount. One that gains a pool is replaced, since it is immutable. */
     void store(RevisionContent revision) throws IncidentException {
         settings.ensure(revision.configMaps());
-        applier.createOnce(revision.resource(network));
-        found.remove(revision.id());
+        cluster.find(ControllerRevision.class, names.revision(revision.id()))
+                .ifPresent(applier::delete);
+        found.put(revision.id(), content(applier.createOnce(revision.resource(network))));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.CollateralState;
 import io.timecoin.crds.v1alpha1.status.CollateralStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.resources.FundingSecret;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -220,6 +221,30 @@ class ScalingIT {
                     .isPresent();
             assertThat(cluster.find(Secret.class, "testnet-silver-0-key")).isPresent();
         }
+    }
+
+    /** The removal of two voters is unconfirmed, so the masternode of the dropped pool stays and is part of the rollout. */
+    @Test
+    void aSpecReturnsToARevisionFromBeforeAPoolThatStillRuns(ApiServer.Running server) {
+        try (TestCluster cluster = new TestCluster(server, FOUR)) {
+            cluster.bootstrap(FOUR);
+            Optional<String> first = revision(cluster.status());
+            cluster.apply(FOUR.replace(GOLD, GOLD + "\n  - {name: extra, tier: Free}"), Behaviour.GOOD);
+            awaitMembers(cluster, 5);
+            cluster.awaitCondition("Scaled", "AsExpected");
+            List<String> pods = cluster.podIds();
+
+            cluster.apply(FOUR.replace(GOLD, GOLD.replace("2}", "1}")), Behaviour.GOOD);
+
+            cluster.awaitCondition("Scaled", "Unconfirmed");
+            cluster.await("at its first revision", status -> revision(status).equals(first));
+            assertThat(cluster.podIds()).isEqualTo(pods);
+            assertThat(cluster.eventReasons()).doesNotContain("RevisionMissing");
+        }
+    }
+
+    private static Optional<String> revision(TimeNetworkStatus status) {
+        return Optional.ofNullable(status.stable()).map(StableRevision::revision);
     }
 
     static void scaleGold(TestCluster cluster, int replicas) {
