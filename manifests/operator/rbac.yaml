@@ -48,7 +48,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]
-  # Jobs that work on a masternode's volume, such as repairs.
+  # Jobs run the preflight of a rollout, repairs and restores.
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [get, create, delete]
@@ -70,7 +70,7 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, patch]
-  # list is needed because only a StatefulSet's events say why it cannot create its Pod.
+  # list is needed because only the events of a StatefulSet or Job say why it cannot create its Pod.
   - apiGroups: [""]
     resources: [events]
     verbs: [list, create]

@@ -52,7 +52,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]
-  # The data of a masternode that sleeps are repaired by a Job.
+  # Jobs run the preflight of a rollout, repairs and restores.
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [get, create, delete]

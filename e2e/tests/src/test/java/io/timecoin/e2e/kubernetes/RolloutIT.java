@@ -20,6 +20,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,17 +164,69 @@ class RolloutIT {
     }
 
     @Test
-    void anImageThatCannotBePulledIsTakenBackAndBlocksGoOn() {
-        network.patch("{\"spec\": {\"rollout\": {\"progressDeadline\": \"30s\"}}}");
+    @Order(3)
+    void aMistypedSettingOrTagIsRefusedBeforeAnyPodRestarts() {
+        SortedMap<String, String> before = network.uids();
+        String image = network.find().orElseThrow().getSpec().image();
+        Instant start = Instant.now();
 
-        assertTakenBack(Images.NOWHERE, "ImagePull");
+        setVariableOfFree("TIME_P2P_ENCRYPTION", "require");
+        awaitRolledBack("preflight", "TIME_P2P_ENCRYPTION");
+        System.out.println("the mistyped setting was refused after " + Duration.between(start, Instant.now()));
+        awaitEvent("TIME_P2P_ENCRYPTION");
+        removeVariableOfFree();
 
-        network.patch("{\"spec\": {\"rollout\": {\"progressDeadline\": null}}}");
+        pull(Images.NOWHERE, "Never");
+        awaitRolledBack("preflight", Images.NOWHERE + " is not found");
+        pull(image, "IfNotPresent");
+
+        network.awaitComplete();
+        assertThat(network.uids()).isEqualTo(before);
+        Eventually.await("no Job left", () -> !network.kubectl("get", "jobs", "-o", "name").contains("testnet-check-"));
+    }
+
+    /** The preflight opens no file, so only the wave sees this. */
+    @Test
+    @Order(4)
+    void aCrashInTheWaveIsTakenBackAndItsErrorIsQuoted() {
+        assertTakenBack(() -> setVariableOfFree("TIME_KEY_FILE", "/nowhere.pem"), "/nowhere.pem: there is no such key file");
+        awaitEvent("/nowhere.pem: there is no such key file");
+        awaitEvent("PreflightPassed");
+        removeVariableOfFree();
+        network.awaitComplete();
+    }
+
+    private void pull(String image, String policy) {
+        network.patch("{\"spec\": {\"image\": \"%s\", \"imagePullPolicy\": \"%s\"}}".formatted(image, policy));
+    }
+
+    private void setVariableOfFree(String name, String value) {
+        patchEnvOfFree("[{\"name\": \"%s\", \"value\": \"%s\"}]".formatted(name, value));
+    }
+
+    private void removeVariableOfFree() {
+        patchEnvOfFree("[]");
+    }
+
+    private void patchEnvOfFree(String value) {
+        network.kubectl(
+                "patch",
+                "tnet",
+                "testnet",
+                "--type=json",
+                "-p",
+                "[{\"op\": \"add\", \"path\": \"/spec/masternodes/3/env\", \"value\": %s}]".formatted(value));
+    }
+
+    private void awaitEvent(String text) {
+        Eventually.await(
+                "an event with " + text,
+                () -> network.kubectl("get", "events", "--field-selector=involvedObject.kind=TimeNetwork").contains(text));
     }
 
     @Test
     void anImageWhoseNodesNobodyShakesHandsWithIsTakenBackAndBlocksGoOn() {
-        assertTakenBack(Images.FOREIGN_NODE, "Mainnet");
+        assertTakenBack(() -> network.upgradeTo(Images.FOREIGN_NODE), "Mainnet");
     }
 
     @Test
@@ -228,12 +282,21 @@ class RolloutIT {
         assertThat(run("status").exitCode()).isEqualTo(3);
     }
 
-    private void assertTakenBack(String image, String reason) {
+    private void assertTakenBack(Runnable change, String reason) {
         SortedMap<String, String> before = network.uids();
         String version = requireNonNull(network.status().version());
 
-        network.upgradeTo(image);
+        change.run();
+        TimeNetworkStatus after = awaitRolledBack("free-0", reason);
 
+        assertThat(after.phase()).isEqualTo(Phase.RUNNING);
+        assertThat(after.version()).isEqualTo(version);
+        assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, version));
+        assertOneWasReplaced(before);
+        network.assertOneHash();
+    }
+
+    private TimeNetworkStatus awaitRolledBack(String... message) {
         TimeNetworkStatus after =
                 network.await(
                         "taken back",
@@ -241,19 +304,15 @@ class RolloutIT {
                                 network.isAboutSpec(status)
                                         && status.rollout() != null
                                         && status.rollout().step() == RolloutStep.ROLLED_BACK);
-        assertThat(after.phase()).isEqualTo(Phase.RUNNING);
-        assertThat(after.version()).isEqualTo(version);
         assertThat(after.failedRevision()).isNotNull();
         assertThat(after.conditions())
                 .filteredOn(condition -> condition.getType().equals("RolloutComplete"))
                 .singleElement()
                 .satisfies(condition -> {
                     assertThat(condition.getReason()).isEqualTo("RolledBack");
-                    assertThat(condition.getMessage()).contains("free-0", reason);
+                    assertThat(condition.getMessage()).contains(message);
                 });
-        assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, version));
-        assertOneWasReplaced(before);
-        network.assertOneHash();
+        return after;
     }
 
     private void assertOneWasReplaced(SortedMap<String, String> before) {

@@ -14,6 +14,7 @@ import io.timecoin.operator.controller.identity.JoinedGenesisFetcher;
 import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.jobs.BackupRestore;
+import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
@@ -31,12 +32,15 @@ import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -57,6 +61,7 @@ final class Reconciliation {
     private final StatusWriter status;
     private final Identities identities;
     private final Revisions revisions;
+    private final PreflightChecks preflight;
     private final StorageClasses classes;
     private final RolloutCheckpoint checkpoint;
     private final Retention retention;
@@ -76,6 +81,7 @@ final class Reconciliation {
         KeySecrets keys = new KeySecrets(network, cluster, applier, caches.keys());
         this.identities = new Identities(network, cluster, applier, keys, caches.geneses());
         this.revisions = new Revisions(network, cluster, applier, caches);
+        this.preflight = new PreflightChecks(network, applier, revisions::find);
         this.classes = new StorageClasses(client);
         this.checkpoint = new RolloutCheckpoint(network, cluster, applier);
         this.retention = new Retention(reading, cluster, client);
@@ -101,7 +107,7 @@ final class Reconciliation {
     }
 
     private Duration reconcile() throws IncidentException {
-        if (!preflight()) {
+        if (!settleEarlierWork()) {
             return RequeueDelays.IMMEDIATE;
         }
         Optional<BackupRestore> restore = BackupRestore.of(network, cluster, applier);
@@ -109,17 +115,21 @@ final class Reconciliation {
         if (restore.isPresent() && advanceRestore(restore.get(), identity)) {
             return RequeueDelays.RESTORE;
         }
-        List<ConditionResult> auxiliary = auxiliary().reconcile(identity, revisions, classes);
+        List<ConditionResult> auxiliary =
+                new ArrayList<>(auxiliary().reconcile(identity, revisions, classes));
+        supporting().applyMonitor(client).ifPresent(auxiliary::add);
         fetchJoinedGenesis(identity);
 
-        Observation observed = observe(identity);
+        TimeNetworkStatus before = status.stored();
+        Map<String, PreflightResult> checked = preflight.run(before);
+        Observation observed = observe(identity).withPreflight(checked);
         Instant now = operator.clock().instant();
         TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
-        Decision decision = Rollout.decide(resolved, observed, status.stored(), now);
+        Decision decision = Rollout.decide(resolved, observed, before, now);
         TimeNetworkStatus decided =
                 registrations(identity)
                         .collateral(() -> operator.observer().firstReady(network, cluster))
-                        .addTo(decision.status(), status.stored());
+                        .addTo(decision.status(), before);
         TimeNetworkStatus next = reconcileRepair(reports.withConditions(decided, auxiliary, now));
 
         hasObserved = true;
@@ -127,6 +137,7 @@ final class Reconciliation {
             return RequeueDelays.IMMEDIATE;
         }
         checkpoint.save(next);
+        preflight.removeEnded(before, next);
 
         act(decision, next, identity);
         return reports.clearIncident(next)
@@ -140,7 +151,7 @@ final class Reconciliation {
      *
      * @return false if the cached objects are out of date, so the reconcile must start again
      */
-    private boolean preflight() throws IncidentException {
+    private boolean settleEarlierWork() throws IncidentException {
         boolean isViewStale = retention.releaseIdentity();
         retention.applyToVolumes();
         if (specProblem.isPresent()) {
@@ -166,10 +177,7 @@ final class Reconciliation {
             restore.get().requireGenesis();
         }
         NetworkMembers identity = identities.ensure();
-        SupportingObjects supporting =
-                new SupportingObjects(network, cluster, applier, operator.observer().hosts());
-        supporting.apply(identity);
-        supporting.applyMonitor(client);
+        supporting().apply(identity);
         revisions.repair(status.stored());
         statefulSets(identity).storeDesiredRevision();
         return identity;
@@ -234,6 +242,10 @@ final class Reconciliation {
                 new VolumeClaims(network, cluster, classes));
     }
 
+    private SupportingObjects supporting() {
+        return new SupportingObjects(network, cluster, applier, operator.observer().hosts());
+    }
+
     private AuxiliaryResources auxiliary() {
         return new AuxiliaryResources(
                 network, cluster, applier, operator, status.stored(), retention.refusal());
@@ -268,7 +280,7 @@ final class Reconciliation {
             return stored;
         }
         NetworkMembers identity = identities.readWithoutChecks();
-        Observation observed = observe(identity);
+        Observation observed = observe(identity).withPreflight(Map.of());
         Instant now = operator.clock().instant();
         TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
         TimeNetworkStatus fresh = Rollout.decide(resolved, observed, stored, now).status();

@@ -2,6 +2,7 @@ package io.timecoin.operator.controller;
 
 import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.rollout.Decision;
+import io.timecoin.operator.rollout.Preflight;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,9 @@ final class RequeueDelays {
     /** During a restore; Jobs are not watched. */
     static final Duration RESTORE = Duration.ofSeconds(2);
 
+    /** The longest delay during a preflight, whose Jobs are not watched and take seconds. */
+    private static final Duration PREFLIGHT = Duration.ofSeconds(1);
+
     /** An idle network's nodes are polled once per this many blocks; watches report changes to Kubernetes objects. */
     private static final int IDLE_BLOCKS = 5;
 
@@ -29,7 +33,10 @@ final class RequeueDelays {
     static Duration after(Decision decision, Duration blockInterval) {
         boolean isIdle = decision.isQuiet() && StatusWriter.isSteady(decision.status());
         Duration least = isIdle ? idle(blockInterval) : IMMEDIATE;
-        return Collections.max(List.of(least, decision.recheckAfter()));
+        Duration delay = Collections.max(List.of(least, decision.recheckAfter()));
+        return Preflight.running(decision.status()).isPresent()
+                ? Collections.min(List.of(delay, PREFLIGHT))
+                : delay;
     }
 
     /** Returns the delay of an idle, healthy network. */

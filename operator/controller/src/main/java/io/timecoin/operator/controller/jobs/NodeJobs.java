@@ -3,6 +3,7 @@ package io.timecoin.operator.controller.jobs;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.DesiredObject;
 import io.timecoin.operator.controller.resources.Metadata;
+import io.timecoin.operator.controller.resources.NodeContainer;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
@@ -96,50 +98,61 @@ final class NodeJobs {
                 wanted.getAnnotations().get(Labels.APPLIED));
     }
 
-    /** Keeps the pool's custom labels but drops the network's, so that no Service or budget selects the Pod. */
-    private static Map<String, String> labels(PodTemplateSpec masternode, RepairRequest request) {
-        Map<String, String> labels = new TreeMap<>(masternode.getMetadata().getLabels());
-        labels.keySet().removeAll(MASTERNODE_LABELS);
-        labels.put(Labels.MASTERNODE, request.masternode());
-        return labels;
-    }
-
     /** Turns the Pod template of a masternode or pool into one that runs the request's command once. */
     static PodTemplateSpec template(PodTemplateSpec masternode, RepairRequest request) {
-        Container node =
-                masternode.getSpec().getContainers().stream()
-                        .filter(one -> Names.CONTAINER.equals(one.getName()))
-                        .findFirst()
-                        .orElseThrow();
-        return new PodTemplateSpecBuilder(masternode)
-                .editMetadata()
-                .withLabels(labels(masternode, request))
-                .endMetadata()
+        ContainerBuilder container =
+                command(node(masternode.getSpec()), request.command())
+                        .addToArgs("--config", "/etc/time/node.yaml");
+        if (request.backups().isPresent()) {
+            container.addToVolumeMounts(backupsMount());
+        }
+        return runningOnce(masternode, request.masternode(), container.build())
                 .editSpec()
-                .withRestartPolicy("Never")
-                .withTerminationGracePeriodSeconds(null)
-                .withTopologySpreadConstraints(List.of())
-                .withContainers(container(node, request))
                 .addAllToVolumes(
                         request.backups().map(name -> claim(BACKUPS, name)).stream().toList())
                 .endSpec()
                 .build();
     }
 
-    private static Container container(Container node, RepairRequest request) {
-        ContainerBuilder container =
-                new ContainerBuilder(node)
-                        .withArgs(request.command())
-                        .addToArgs("--config", "/etc/time/node.yaml")
-                        .withPorts(List.of())
-                        .withStartupProbe(null)
-                        .withLivenessProbe(null)
-                        .withReadinessProbe(null)
-                        .withTerminationMessagePolicy("FallbackToLogsOnError");
-        if (request.backups().isPresent()) {
-            container.addToVolumeMounts(backupsMount());
-        }
-        return container.build();
+    /**
+     * Starts a template that runs one container once. It keeps the pool's custom labels but drops the network's, so that
+     * no Service or budget selects the Pod.
+     *
+     * @param name the node's name, which it reads from a label
+     */
+    static PodTemplateSpecBuilder runningOnce(
+            PodTemplateSpec masternode, String name, Container container) {
+        Map<String, String> labels = new TreeMap<>(masternode.getMetadata().getLabels());
+        labels.keySet().removeAll(MASTERNODE_LABELS);
+        labels.put(Labels.MASTERNODE, name);
+        return new PodTemplateSpecBuilder(masternode)
+                .editMetadata()
+                .withLabels(labels)
+                .endMetadata()
+                .editSpec()
+                .withRestartPolicy("Never")
+                .withTerminationGracePeriodSeconds(null)
+                .withTopologySpreadConstraints(List.of())
+                .withContainers(container)
+                .endSpec();
+    }
+
+    static Container node(PodSpec pod) {
+        return pod.getContainers().stream()
+                .filter(one -> Names.CONTAINER.equals(one.getName()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Starts a container that runs a command instead of the node. Revisions of earlier operators lack the policy. */
+    static ContainerBuilder command(Container node, List<String> arguments) {
+        return new ContainerBuilder(node)
+                .withArgs(arguments)
+                .withPorts(List.of())
+                .withStartupProbe(null)
+                .withLivenessProbe(null)
+                .withReadinessProbe(null)
+                .withTerminationMessagePolicy(NodeContainer.QUOTE_LOG);
     }
 
     private static Volume claim(String volume, String claim) {

@@ -3,24 +3,24 @@ package io.timecoin.operator.controller.observe;
 import static io.timecoin.operator.controller.observe.OptionalReads.unlessForbidden;
 
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Finds out why a StatefulSet has no Pod. Kubernetes reports a rejection by a quota or policy only as an event, so
+ * Finds out why a StatefulSet or Job has no Pod. Kubernetes reports a rejection by a quota or policy only as an event, so
  * without permission to read events nothing is found.
  */
 public record PodCreationFailures(KubernetesClient client) {
-    /** Returns the message of the StatefulSet's latest FailedCreate event. */
-    Optional<String> of(StatefulSet set) {
+    /** Returns the message of the owner's latest FailedCreate event. */
+    public Optional<String> of(HasMetadata owner) {
         return unlessForbidden(() ->
                 client
                         .v1()
                         .events()
-                        .inNamespace(set.getMetadata().getNamespace())
-                        .withField("involvedObject.uid", set.getMetadata().getUid())
+                        .inNamespace(owner.getMetadata().getNamespace())
+                        .withField("involvedObject.uid", owner.getMetadata().getUid())
                         .withField("reason", "FailedCreate")
                         .list()
                         .getItems()

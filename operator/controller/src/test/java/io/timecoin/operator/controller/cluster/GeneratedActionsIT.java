@@ -10,10 +10,13 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,7 +48,7 @@ class GeneratedActionsIT {
     private static final String WAITS_FOR_REPAIR = "(hibernated)";
 
     static IntStream seeds() {
-        int first = Integer.getInteger("firstSequence", 0);
+        int first = Integer.getInteger("firstSequence", 1);
         return IntStream.range(first, first + Integer.getInteger("sequences", 2));
     }
 
@@ -62,9 +65,14 @@ class GeneratedActionsIT {
             while (done.size() < ACTIONS) {
                 Set<String> retained = owner.retains() ? keysAndVolumes(cluster) : Set.of();
 
-                done.add(owner.act());
+                boolean isHeld = hasReason(cluster.status(), "AwaitingPromotion");
+                long canaries = votersAhead(cluster);
+                done.add(owner.act(choices(done.isEmpty() && seed % 2 == 0, isHeld, random)));
+                if (isHeld) {
+                    assertHoldIsKept(cluster, owner, canaries, done);
+                }
                 // Otherwise the next action meets this one half done.
-                if (random.nextBoolean()) {
+                if (random.nextBoolean() || done.getLast() == RandomOwner.Action.HOLD) {
                     cluster.await("at rest after " + done, status -> isAtRest(status, owner));
                 }
 
@@ -81,6 +89,47 @@ class GeneratedActionsIT {
             owner.letItRun();
             assertRunsItsSpec(cluster, done);
         }
+    }
+
+    /** Chance rarely leads to a hold, so some sequences begin with one, and what matters in a hold is then likely. */
+    private static List<RandomOwner.Action> choices(boolean beginsHold, boolean isHeld, Random random) {
+        if (beginsHold) {
+            return List.of(RandomOwner.Action.HOLD);
+        }
+        return isHeld && random.nextInt(4) > 0
+                ? List.of(RandomOwner.Action.EDIT_A_POOL, RandomOwner.Action.ABORT)
+                : List.of(RandomOwner.Action.values());
+    }
+
+    /** An edit takes the held image to no further voter, and an abort takes it from all. */
+    private static void assertHoldIsKept(
+            TestCluster cluster, RandomOwner owner, long canaries, List<RandomOwner.Action> done) {
+        if (done.getLast() == RandomOwner.Action.EDIT_A_POOL) {
+            cluster.await("at rest after " + done, status -> isAtRest(status, owner));
+            assertThat(votersAhead(cluster)).as("after %s", done).isLessThanOrEqualTo(Math.max(1, canaries));
+        } else if (done.getLast() == RandomOwner.Action.ABORT) {
+            TimeNetworkStatus aborted =
+                    cluster.await(
+                            "aborted after " + done,
+                            status -> !hasReason(status, "AwaitingPromotion") && isAtRest(status, owner));
+            if (hasReason(aborted, "RolledBack")) {
+                assertThat(votersAhead(cluster)).as("after %s", done).isZero();
+            }
+        }
+    }
+
+    /** Counts the voters whose Pods do not run the stable image. */
+    private static long votersAhead(TestCluster cluster) {
+        Optional<String> stable = Optional.ofNullable(cluster.status().stable()).map(StableRevision::image);
+        return cluster.all(Pod.class).stream()
+                .filter(pod -> !Labels.find(pod, Labels.POOL).equals(Optional.of("rpc")))
+                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                .filter(image -> !stable.equals(Optional.of(image)))
+                .count();
+    }
+
+    private static boolean hasReason(TimeNetworkStatus status, String reason) {
+        return status.conditions().stream().anyMatch(one -> one.getReason().equals(reason));
     }
 
     private static boolean isAtRest(TimeNetworkStatus status, RandomOwner owner) {

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.io.IOException;
@@ -31,6 +33,8 @@ final class RandomOwner {
         PAUSE,
         HOLD,
         PROMOTE,
+        ABORT,
+        EDIT_A_POOL,
         SCALE_VOTERS,
         SCALE_RPC_NODES,
         HIBERNATE,
@@ -48,6 +52,8 @@ final class RandomOwner {
     private final ObjectNode spec;
     private final ObjectNode rollout;
     private int releases;
+    private int edits;
+    private boolean hasAborted;
     private Behaviour image = Behaviour.GOOD;
     private boolean retains;
 
@@ -59,14 +65,19 @@ final class RandomOwner {
         rollout = spec.withObject("/rollout");
     }
 
-    /** Does one thing, or undoes it, and waits until the operator has seen that. */
-    Action act() {
-        Action action = any(List.of(Action.values()));
+    /** Does one of these things, or undoes it, and waits until the operator has seen that. */
+    Action act(List<Action> choices) {
+        Action action = any(choices);
         switch (action) {
             case UPGRADE -> release(Behaviour.GOOD);
             case BAD_IMAGE -> release(Behaviour.CRASHES);
             case PAUSE -> rollout.put("paused", !rollout.path("paused").asBoolean());
-            case HOLD -> rollout.put("canary", 1).put("promotion", "Manual");
+            case HOLD -> {
+                rollout.put("canary", 1).put("promotion", "Manual");
+                release(Behaviour.GOOD);
+            }
+            case ABORT -> Optional.ofNullable(cluster.status().rollout()).ifPresent(this::abort);
+            case EDIT_A_POOL -> spec.withObject("/masternodes/1/labels").put("edit", "e" + ++edits);
             case PROMOTE ->
                     Optional.ofNullable(cluster.status().rollout())
                             .ifPresent(current ->
@@ -96,7 +107,7 @@ final class RandomOwner {
         spec.put("hibernated", false);
         rollout.put("paused", false).put("promotion", "Automatic");
         repair(false);
-        if (image != Behaviour.GOOD) {
+        if (image != Behaviour.GOOD || hasAborted) {
             release(Behaviour.GOOD);
         }
         apply();
@@ -113,6 +124,11 @@ final class RandomOwner {
     private void release(Behaviour behaviour) {
         image = behaviour;
         spec.put("image", "time-node:1.0." + ++releases);
+    }
+
+    private void abort(RolloutStatus current) {
+        hasAborted = true;
+        annotate(Aborts.ANNOTATION, Aborts.valueFor(current));
     }
 
     private void annotate(String key, String value) {

@@ -3,9 +3,7 @@ package io.timecoin.operator.controller.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
-import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
@@ -20,7 +18,7 @@ class RefusalIT {
     @Test
     void anObjectThatAQuotaForbidsIsToldUntilTheQuotaAllowsIt(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ResourceQuota quota = quota(cluster, "count/statefulsets.apps", "3");
+            ResourceQuota quota = cluster.limit(TestObjects.quota(cluster.namespace(), "count/statefulsets.apps", "3"));
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
@@ -35,7 +33,7 @@ class RefusalIT {
     @Test
     void aPodThatAQuotaForbidsIsToldToo(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ResourceQuota quota = quota(cluster, "pods", "3");
+            ResourceQuota quota = cluster.limit(TestObjects.quota(cluster.namespace(), "pods", "3"));
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
@@ -50,23 +48,5 @@ class RefusalIT {
 
     private static boolean isToldOnce(TestCluster cluster) {
         return Collections.frequency(cluster.eventReasons(), "ObjectRefused") == 1;
-    }
-
-    /** Sets the usage explicitly, because no quota controller runs here. */
-    private static ResourceQuota quota(TestCluster cluster, String what, String most) {
-        return cluster.limit(
-                new ResourceQuotaBuilder()
-                        .withNewMetadata()
-                        .withName("limited")
-                        .withNamespace(cluster.namespace())
-                        .endMetadata()
-                        .withNewSpec()
-                        .addToHard(what, new Quantity(most))
-                        .endSpec()
-                        .withNewStatus()
-                        .addToHard(what, new Quantity(most))
-                        .addToUsed(what, new Quantity("0"))
-                        .endStatus()
-                        .build());
     }
 }

@@ -82,7 +82,7 @@ class RolloutIT {
             assertThat(status.history().getFirst().waves()).isEqualTo(4);
             assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
             assertThat(images(cluster)).containsOnly("time-node:1.1.0");
-            cluster.awaitEvents("WaveStarted", "WavePassed");
+            cluster.awaitEvents("PreflightPassed", "WaveStarted", "WavePassed");
         }
 
         @Test
@@ -96,7 +96,7 @@ class RolloutIT {
     }
 
     @Test
-    void anImageThatCannotBePulledIsTakenBack(ApiServer.Running server) {
+    void anImageWhoseRegistryDeniesAccessSkipsThePreflightAndIsTakenBack(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
 
@@ -108,7 +108,7 @@ class RolloutIT {
 
             assertThat(status.version()).isEqualTo("1.0.0");
             assertThat(images(cluster)).containsOnly("time-node:1.0.0");
-            cluster.awaitEvents("RolloutFailed", "RolledBack");
+            cluster.awaitEvents("PreflightSkipped", "RolloutFailed", "RolledBack");
         }
     }
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -194,7 +195,7 @@ final class StatefulSetController implements AutoCloseable {
                         .endVolume()
                         .endSpec()
                         .build();
-        Optional<Pod> made = make(set, pod);
+        Optional<Pod> made = make(client, set, pod);
         if (made.isEmpty()) {
             return;
         }
@@ -207,8 +208,9 @@ final class StatefulSetController implements AutoCloseable {
         tell(created, name);
     }
 
-    /** Creates the Pod. If that is forbidden, records an event on the StatefulSet. */
-    private Optional<Pod> make(StatefulSet set, Pod pod) {
+    /** Creates the Pod. If that is forbidden, records an event on its StatefulSet or Job. */
+    static Optional<Pod> make(KubernetesClient client, HasMetadata owner, Pod pod) {
+        String namespace = owner.getMetadata().getNamespace();
         try {
             return Optional.of(client.resource(pod).create());
         } catch (KubernetesClientException e) {
@@ -218,14 +220,14 @@ final class StatefulSetController implements AutoCloseable {
             client.resource(
                             new EventBuilder()
                                     .withNewMetadata()
-                                    .withGenerateName(set.getMetadata().getName())
+                                    .withGenerateName(owner.getMetadata().getName())
                                     .withNamespace(namespace)
                                     .endMetadata()
                                     .withNewInvolvedObject()
-                                    .withKind("StatefulSet")
-                                    .withName(set.getMetadata().getName())
+                                    .withKind(owner.getKind())
+                                    .withName(owner.getMetadata().getName())
                                     .withNamespace(namespace)
-                                    .withUid(set.getMetadata().getUid())
+                                    .withUid(owner.getMetadata().getUid())
                                     .endInvolvedObject()
                                     .withType("Warning")
                                     .withReason("FailedCreate")

@@ -115,6 +115,7 @@ final class TestCluster implements AutoCloseable {
                         nodes,
                         List.of(
                                 new VolumeController(client, watches, namespace)::step,
+                                new PreflightController(client, watches, namespace)::step,
                                 new GarbageCollector(client, watches, namespace)::step,
                                 new DisruptionController(client, watches, namespace)::step));
         startOperator();

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -32,6 +34,23 @@ final class TestObjects {
                 .withName(name)
                 .withNamespace(namespace)
                 .endMetadata()
+                .build();
+    }
+
+    /** A quota named "limited". It states its usage, because no quota controller runs here. */
+    static ResourceQuota quota(String namespace, String resource, String most) {
+        return new ResourceQuotaBuilder()
+                .withNewMetadata()
+                .withName("limited")
+                .withNamespace(namespace)
+                .endMetadata()
+                .withNewSpec()
+                .addToHard(resource, new Quantity(most))
+                .endSpec()
+                .withNewStatus()
+                .addToHard(resource, new Quantity(most))
+                .addToUsed(resource, new Quantity("0"))
+                .endStatus()
                 .build();
     }
 

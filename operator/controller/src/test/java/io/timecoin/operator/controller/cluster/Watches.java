@@ -2,6 +2,7 @@ package io.timecoin.operator.controller.cluster;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -28,6 +29,7 @@ final class Watches implements AutoCloseable {
         for (Class<? extends HasMetadata> kind : ClusterView.KINDS) {
             informers.put(kind, client.resources(kind).inAnyNamespace().inform());
         }
+        informers.put(Job.class, client.resources(Job.class).inAnyNamespace().inform());
         networks =
                 client.genericKubernetesResources(
                                 ResourceDefinitionContext.fromResourceType(TimeNetwork.class))
@@ -35,7 +37,7 @@ final class Watches implements AutoCloseable {
                         .inform();
     }
 
-    /** The objects of one of {@link ClusterView#KINDS}. */
+    /** The Jobs, or the objects of one of {@link ClusterView#KINDS}. */
     <T extends HasMetadata> List<T> all(Class<T> kind, String namespace) {
         return informer(kind).getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace).stream()
                 .map(kind::cast)

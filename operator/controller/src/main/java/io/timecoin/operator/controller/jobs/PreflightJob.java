@@ -1,0 +1,80 @@
+package io.timecoin.operator.controller.jobs;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.controller.apply.DesiredObject;
+import io.timecoin.operator.controller.resources.Metadata;
+import io.timecoin.operator.controller.resources.NodeContainer;
+import io.timecoin.operator.platform.ConfigCheck;
+import io.timecoin.operator.platform.kubernetes.Names;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the Job in which a pool's new image checks its settings. */
+final class PreflightJob {
+    /** The image may be anything and ignore its arguments, so it gets no key, claim or other volume of the pool. */
+    private static final Set<String> VOLUMES = Set.of(Names.SETTINGS_VOLUME, Names.TMP_VOLUME);
+
+    /**
+     * Kubernetes ends the Job after this many seconds, and deletes it after as many again. That outlasts the rollout's
+     * wait for it, and only matters if the operator is not there to delete it.
+     */
+    private static final int LIFETIME_SECONDS = 180;
+
+    private PreflightJob() {}
+
+    /**
+     * Builds the Job for a pool's Pod template. Pools whose checks are identical get equal Jobs.
+     *
+     * @param attempt distinguishes this preflight from earlier ones of the same template
+     */
+    static Job of(TimeNetwork network, PodTemplateSpec pool, String attempt) {
+        PodTemplateSpec template = template(pool);
+        String name = Names.of(network).preflightJob(DesiredObject.hashOf(List.of(attempt, template)));
+        return new JobBuilder()
+                .withMetadata(Metadata.owned(network, name))
+                .withNewSpec()
+                .withBackoffLimit(0)
+                .withActiveDeadlineSeconds((long) LIFETIME_SECONDS)
+                .withTtlSecondsAfterFinished(LIFETIME_SECONDS)
+                .withTemplate(template)
+                .endSpec()
+                .build();
+    }
+
+    /** Without the pool's priority class, the check preempts no Pod. */
+    private static PodTemplateSpec template(PodTemplateSpec pool) {
+        PodSpec spec = pool.getSpec();
+        return NodeJobs.runningOnce(pool, "preflight", container(NodeJobs.node(spec)))
+                .editSpec()
+                .withAutomountServiceAccountToken(false)
+                .withPriorityClassName(null)
+                .withAffinity(hostsOf(spec).orElse(null))
+                .withInitContainers(List.of())
+                .removeMatchingFromVolumes(volume -> !VOLUMES.contains(volume.getName()))
+                .endSpec()
+                .build();
+    }
+
+    /** Keeps only the node affinity: a rule such as one masternode per host would leave no host for the check. */
+    private static Optional<Affinity> hostsOf(PodSpec spec) {
+        return Optional.ofNullable(spec.getAffinity())
+                .map(Affinity::getNodeAffinity)
+                .map(hosts -> new AffinityBuilder().withNodeAffinity(hosts).build());
+    }
+
+    private static Container container(Container node) {
+        String settings = NodeJobs.mount(node, Names.SETTINGS_VOLUME).getMountPath();
+        return NodeJobs.command(node, ConfigCheck.arguments(settings))
+                .withResources(NodeContainer.withSmallRequests(node.getResources()))
+                .removeMatchingFromVolumeMounts(mount -> !VOLUMES.contains(mount.getName()))
+                .build();
+    }
+}

@@ -1,0 +1,78 @@
+package io.timecoin.operator.controller.jobs;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.timecoin.operator.platform.ConfigCheck;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.network.PreflightResult;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Judges a preflight by the node's container, because an injected sidecar keeps its Pod and Job from ending. */
+final class PreflightOutcome {
+    /** What containerd and CRI-O report if the registry answers that it lacks the image. */
+    private static final Pattern NOT_FOUND =
+            Pattern.compile("(?i)(?<!host |file )not found|manifest unknown|name unknown");
+
+    /** A back-off message without its cause, which the kubelet reports again with its next attempt. */
+    private static final Pattern BARE_BACK_OFF = Pattern.compile("Back-off pulling image \"[^\"]*\"");
+
+    private PreflightOutcome() {}
+
+    /** Returns the result of the check in this Pod; empty while it may still come. */
+    static Optional<PreflightResult> of(Pod pod) {
+        Optional<ContainerState> state =
+                pod.getStatus().getContainerStatuses().stream()
+                        .filter(container -> Names.CONTAINER.equals(container.getName()))
+                        .findFirst()
+                        .map(ContainerStatus::getState);
+        Optional<ContainerStateWaiting> waiting = state.map(ContainerState::getWaiting);
+        if (waiting.filter(known -> BARE_BACK_OFF.matcher(message(known)).matches()).isPresent()) {
+            return Optional.empty();
+        }
+        return state.map(ContainerState::getTerminated)
+                .map(PreflightOutcome::resultOf)
+                .or(() -> waiting.filter(PreflightOutcome::lacksImage).map(known -> notFound(pod, known)))
+                .or(() -> obstacle(pod).map(PreflightResult.Skipped::new));
+    }
+
+    private static PreflightResult resultOf(ContainerStateTerminated ended) {
+        return "OOMKilled".equals(ended.getReason())
+                ? new PreflightResult.Skipped("the check exceeded the pool's memory limit")
+                : ConfigCheck.resultOf(
+                        ended.getExitCode(), Objects.requireNonNullElse(ended.getMessage(), ""));
+    }
+
+    private static boolean lacksImage(ContainerStateWaiting waiting) {
+        return switch (String.valueOf(waiting.getReason())) {
+            case "ErrImageNeverPull", "InvalidImageName" -> true;
+            case "ErrImagePull", "ImagePullBackOff" -> NOT_FOUND.matcher(message(waiting)).find();
+            default -> false;
+        };
+    }
+
+    private static PreflightResult notFound(Pod pod, ContainerStateWaiting waiting) {
+        return new PreflightResult.Failed(
+                "image %s is not found: %s: %s"
+                        .formatted(
+                                NodeJobs.node(pod.getSpec()).getImage(),
+                                waiting.getReason(),
+                                message(waiting)));
+    }
+
+    private static Optional<String> obstacle(Pod pod) {
+        List<Pod> pods = List.of(pod);
+        return JobOutcome.startFailure(pods)
+                .or(() -> JobOutcome.unschedulable(pods))
+                .or(() -> JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
+    }
+
+    private static String message(ContainerStateWaiting waiting) {
+        return Objects.requireNonNullElse(waiting.getMessage(), "");
+    }
+}
