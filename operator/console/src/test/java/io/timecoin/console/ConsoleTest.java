@@ -173,7 +173,10 @@ class ConsoleTest {
                 TimeNetworkStatus.builder()
                         .rollout(
                                 RolloutStatus.builder(
-                                                "new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
+                                                "new",
+                                                "node:2",
+                                                RolloutStep.UPGRADING,
+                                                Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
                                         .build())
                         .build();

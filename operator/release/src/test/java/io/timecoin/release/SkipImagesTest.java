@@ -71,10 +71,7 @@ class SkipImagesTest {
         assertThat(dist.resolve(Checksums.FILE))
                 .content()
                 .contains(PACKAGE, "install.yaml", "time-operator-" + Version.NUMBER + ".tgz");
-        assertThat(dist.resolve(ReleaseNotes.FILE))
-                .content()
-                .isNotBlank()
-                .doesNotContain("\n## ");
+        assertThat(dist.resolve(ReleaseNotes.FILE)).content().isNotBlank().doesNotContain("\n## ");
         assertThat(dist.resolve("install.yaml"))
                 .content()
                 .contains(unreachable + "/time/time-operator:");

@@ -172,7 +172,8 @@ class RolloutIT {
 
         setVariableOfFree("TIME_P2P_ENCRYPTION", "require");
         awaitRolledBack("preflight", "TIME_P2P_ENCRYPTION");
-        System.out.println("the mistyped setting was refused after " + Duration.between(start, Instant.now()));
+        System.out.println(
+                "the mistyped setting was refused after " + Duration.between(start, Instant.now()));
         awaitEvent("TIME_P2P_ENCRYPTION");
         removeVariableOfFree();
 
@@ -182,14 +183,18 @@ class RolloutIT {
 
         network.awaitComplete();
         assertThat(network.uids()).isEqualTo(before);
-        Eventually.await("no Job left", () -> !network.kubectl("get", "jobs", "-o", "name").contains("testnet-check-"));
+        Eventually.await(
+                "no Job left",
+                () -> !network.kubectl("get", "jobs", "-o", "name").contains("testnet-check-"));
     }
 
     /** The preflight opens no file, so only the wave sees this. */
     @Test
     @Order(4)
     void aCrashInTheWaveIsTakenBackAndItsErrorIsQuoted() {
-        assertTakenBack(() -> setVariableOfFree("TIME_KEY_FILE", "/nowhere.pem"), "/nowhere.pem: there is no such key file");
+        assertTakenBack(
+                () -> setVariableOfFree("TIME_KEY_FILE", "/nowhere.pem"),
+                "/nowhere.pem: there is no such key file");
         awaitEvent("/nowhere.pem: there is no such key file");
         awaitEvent("PreflightPassed");
         removeVariableOfFree();
@@ -197,7 +202,9 @@ class RolloutIT {
     }
 
     private void pull(String image, String policy) {
-        network.patch("{\"spec\": {\"image\": \"%s\", \"imagePullPolicy\": \"%s\"}}".formatted(image, policy));
+        network.patch(
+                "{\"spec\": {\"image\": \"%s\", \"imagePullPolicy\": \"%s\"}}"
+                        .formatted(image, policy));
     }
 
     private void setVariableOfFree(String name, String value) {
@@ -215,13 +222,19 @@ class RolloutIT {
                 "testnet",
                 "--type=json",
                 "-p",
-                "[{\"op\": \"add\", \"path\": \"/spec/masternodes/3/env\", \"value\": %s}]".formatted(value));
+                "[{\"op\": \"add\", \"path\": \"/spec/masternodes/3/env\", \"value\": %s}]"
+                        .formatted(value));
     }
 
     private void awaitEvent(String text) {
         Eventually.await(
                 "an event with " + text,
-                () -> network.kubectl("get", "events", "--field-selector=involvedObject.kind=TimeNetwork").contains(text));
+                () ->
+                        network.kubectl(
+                                        "get",
+                                        "events",
+                                        "--field-selector=involvedObject.kind=TimeNetwork")
+                                .contains(text));
     }
 
     @Test

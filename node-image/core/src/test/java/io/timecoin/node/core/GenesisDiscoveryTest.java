@@ -56,8 +56,7 @@ class GenesisDiscoveryTest {
 
     /** Connects a peer with these capabilities. */
     private List<NodeEffect> connect(List<String> capabilities) {
-        DialerMessages peer =
-                new DialerMessages(node(2, GENESIS.hash(), capabilities), signatures);
+        DialerMessages peer = new DialerMessages(node(2, GENESIS.hash(), capabilities), signatures);
         Bytes nonce = Bytes.of(new byte[32]);
         step(
                 new PeerEvent.ConnectionOpened(

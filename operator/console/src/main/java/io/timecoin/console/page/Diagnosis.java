@@ -128,7 +128,9 @@ record Diagnosis(String sentence, String advice) {
         String image = health.rollout().map(RolloutStatus::image).orElse("the new image");
         if (incomplete.filter(ConditionReason.ROLLED_BACK::matches).isPresent()) {
             String outcome =
-                    health.rollout().flatMap(Diagnosis::earlyEnd).orElse("failed and was rolled back");
+                    health.rollout()
+                            .flatMap(Diagnosis::earlyEnd)
+                            .orElse("failed and was rolled back");
             return Optional.of(
                     new Diagnosis(
                             "The rollout of %s %s.".formatted(image, outcome),

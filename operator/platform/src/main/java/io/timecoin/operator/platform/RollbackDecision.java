@@ -70,7 +70,8 @@ public sealed interface RollbackDecision {
         return Optional.ofNullable(status.rollout())
                 .filter(rollout ->
                         switch (rollout.step()) {
-                            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> true;
+                            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
+                                    true;
                             case PAUSED, FAILED, ROLLED_BACK -> status.failedRevision() != null;
                             case COMPLETE -> false;
                         });

@@ -89,12 +89,14 @@ class GenesisFileTest {
     void theMainnetExampleIsRefusedUntilItsPlaceholdersAreReplaced() throws IOException {
         String example = Files.readString(Path.of("../../manifests/networks/mainnet.yaml"));
         TimeNetwork unchanged = TimeNetworkCodec.parse(example);
-        String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
+        String own =
+                Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
         TimeNetwork edited = TimeNetworkCodec.parse(example.replaceAll("TIME1ChangeThis\\w+", own));
 
         assertThatThrownBy(() -> GenesisFile.render(unchanged, prepare(unchanged), CREATED))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("rewardAddress of gold, silver, bronze is the example's placeholder");
+                .hasMessageContaining(
+                        "rewardAddress of gold, silver, bronze is the example's placeholder");
         assertThat(PlaceholderAddress.warning(unchanged.getSpec())).isPresent();
         assertThat(Genesis.parse(GenesisFile.render(edited, prepare(edited), CREATED)).members())
                 .extracting(Member::rewardAddress)

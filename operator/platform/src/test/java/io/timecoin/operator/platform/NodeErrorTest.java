@@ -7,7 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeErrorTest {
-    private static final String INFO = "{\"level\":\"INFO\",\"formattedMessage\":\"block committed\"}\n";
+    private static final String INFO =
+            "{\"level\":\"INFO\",\"formattedMessage\":\"block committed\"}\n";
 
     @ParameterizedTest
     @ValueSource(

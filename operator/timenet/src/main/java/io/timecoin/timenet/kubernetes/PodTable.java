@@ -20,7 +20,9 @@ import java.util.Optional;
 /** Builds the masternode table of a network on Kubernetes from its status and its Pods. */
 record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
     private static final List<String> HEADER =
-            List.of("NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED", "COMMIT");
+            List.of(
+                    "NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED",
+                    "COMMIT");
 
     Table table() {
         return new Table(

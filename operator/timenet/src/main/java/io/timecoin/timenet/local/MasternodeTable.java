@@ -21,7 +21,9 @@ import java.util.function.Function;
 record MasternodeTable(
         Observation observed, boolean supervised, Function<String, String> rpcAddress) {
     private static final List<String> HEADER =
-            List.of("NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC", "COMMIT");
+            List.of(
+                    "NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC",
+                    "COMMIT");
 
     Table table() {
         return new Table(HEADER, observed.masternodes().stream().map(this::row).toList());

@@ -17,7 +17,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PodTableTest {
     private static final MemberStatus GOLD =
-            new MemberStatus("gold-0", "gold", null, null, "1.0.0", null, true, 7, 3, "3/3", 6, null, "0123456789abcdef-dirty", null);
+            new MemberStatus(
+                    "gold-0",
+                    "gold",
+                    null,
+                    null,
+                    "1.0.0",
+                    null,
+                    true,
+                    7,
+                    3,
+                    "3/3",
+                    6,
+                    null,
+                    "0123456789abcdef-dirty",
+                    null);
 
     @Test
     void aMasternodeIsShownWithItsWorkerAndWhatTheOperatorSaw() {

@@ -27,7 +27,8 @@ class MasternodeTableTest {
 
     @Test
     void theCommitComesAfterTheColumnsThatScriptsRead() {
-        String answer = "{\"nodeId\": \"01\", \"commit\": \"cc40e74d\", \"chain\": {\"height\": 1}}";
+        String answer =
+                "{\"nodeId\": \"01\", \"commit\": \"cc40e74d\", \"chain\": {\"height\": 1}}";
 
         List<String> row = row(Health.fromResponse(answer, Instant.EPOCH, "7@0"));
 

@@ -22,7 +22,10 @@ class NetworkReportTest {
                 TimeNetworkStatus.builder()
                         .rollout(
                                 RolloutStatus.builder(
-                                                "new", "node:2", RolloutStep.UPGRADING, Instant.EPOCH)
+                                                "new",
+                                                "node:2",
+                                                RolloutStep.UPGRADING,
+                                                Instant.EPOCH)
                                         .upgrading(List.of("free-0"))
                                         .build())
                         .connections(

@@ -164,7 +164,8 @@ class NetworkScreenTest {
                                 null,
                                 119,
                                 null,
-                                i == 0 ? "bbbbbbb" : "aaaaaaa", null))
+                                i == 0 ? "bbbbbbb" : "aaaaaaa",
+                                null))
                 .toList();
     }
 }

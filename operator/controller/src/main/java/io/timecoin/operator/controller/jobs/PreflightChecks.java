@@ -28,14 +28,17 @@ import java.util.function.Function;
  * @param revisions finds a stored revision by its ID
  */
 public record PreflightChecks(
-        TimeNetwork network, Applier applier, Function<String, Optional<RevisionContent>> revisions) {
+        TimeNetwork network,
+        Applier applier,
+        Function<String, Optional<RevisionContent>> revisions) {
     /** One preflight of a revision. */
     private record Attempt(String revision, Instant since, List<String> pools) {
         static Optional<Attempt> runningIn(TimeNetworkStatus status) {
             Optional<PreflightStatus> running = Preflight.running(status);
             return Optional.ofNullable(status.rollout())
                     .map(RolloutStatus::revision)
-                    .flatMap(id -> running.map(known -> new Attempt(id, known.since(), known.pools())));
+                    .flatMap(id ->
+                            running.map(known -> new Attempt(id, known.since(), known.pools())));
         }
     }
 
@@ -50,7 +53,10 @@ public record PreflightChecks(
         for (String pool : attempt.pools()) {
             job(attempt, pool)
                     .map(job -> byJob.computeIfAbsent(job, this::run))
-                    .orElseGet(() -> skipped("revision %s has no Pod template for this pool".formatted(attempt.revision())))
+                    .orElseGet(() ->
+                            skipped(
+                                    "revision %s has no Pod template for this pool"
+                                            .formatted(attempt.revision())))
                     .ifPresent(result -> byPool.put(pool, result));
         }
         return byPool;
@@ -83,7 +89,8 @@ public record PreflightChecks(
         return JobOutcome.step(job) == RepairStep.RUNNING
                 ? new PodCreationFailures(applier.client())
                         .of(job)
-                        .flatMap(refusal -> skipped("Job %s gets no Pod: %s".formatted(name, refusal)))
+                        .flatMap(refusal ->
+                                skipped("Job %s gets no Pod: %s".formatted(name, refusal)))
                 : skipped("Job %s has ended, and its Pod is gone".formatted(name));
     }
 
@@ -103,7 +110,8 @@ public record PreflightChecks(
                 .apply(attempt.revision())
                 .map(revision -> revision.pools().get(pool))
                 .map(template ->
-                        PreflightJob.of(network, template, attempt.revision() + "@" + attempt.since()));
+                        PreflightJob.of(
+                                network, template, attempt.revision() + "@" + attempt.since()));
     }
 
     private static Optional<PreflightResult> skipped(String reason) {

@@ -37,7 +37,8 @@ final class PreflightJob {
      */
     static Job of(TimeNetwork network, PodTemplateSpec pool, String attempt) {
         PodTemplateSpec template = template(pool);
-        String name = Names.of(network).preflightJob(DesiredObject.hashOf(List.of(attempt, template)));
+        String name =
+                Names.of(network).preflightJob(DesiredObject.hashOf(List.of(attempt, template)));
         return new JobBuilder()
                 .withMetadata(Metadata.owned(network, name))
                 .withNewSpec()

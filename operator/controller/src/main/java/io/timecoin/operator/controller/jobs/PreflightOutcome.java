@@ -20,7 +20,8 @@ final class PreflightOutcome {
             Pattern.compile("(?i)(?<!host |file )not found|manifest unknown|name unknown");
 
     /** A back-off message without its cause, which the kubelet reports again with its next attempt. */
-    private static final Pattern BARE_BACK_OFF = Pattern.compile("Back-off pulling image \"[^\"]*\"");
+    private static final Pattern BARE_BACK_OFF =
+            Pattern.compile("Back-off pulling image \"[^\"]*\"");
 
     private PreflightOutcome() {}
 
@@ -37,7 +38,9 @@ final class PreflightOutcome {
         }
         return state.map(ContainerState::getTerminated)
                 .map(PreflightOutcome::resultOf)
-                .or(() -> waiting.filter(PreflightOutcome::lacksImage).map(known -> notFound(pod, known)))
+                .or(() ->
+                        waiting.filter(PreflightOutcome::lacksImage)
+                                .map(known -> notFound(pod, known)))
                 .or(() -> obstacle(pod).map(PreflightResult.Skipped::new));
     }
 
@@ -69,7 +72,8 @@ final class PreflightOutcome {
         List<Pod> pods = List.of(pod);
         return JobOutcome.startFailure(pods)
                 .or(() -> JobOutcome.unschedulable(pods))
-                .or(() -> JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
+                .or(() ->
+                        JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
     }
 
     private static String message(ContainerStateWaiting waiting) {

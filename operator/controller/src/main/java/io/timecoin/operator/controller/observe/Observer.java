@@ -118,7 +118,8 @@ public final class Observer implements AutoCloseable {
                         .map(rpc -> nodes.health(rpc, pod.pod().getMetadata().getUid()))
                         .orElseGet(() -> new Health.Unreachable("the Pod has no address yet"));
         Optional<String> ended = pod.lastTermination();
-        return health instanceof Health.Unreachable(String cause, boolean isSlow) && ended.isPresent()
+        return health instanceof Health.Unreachable(String cause, boolean isSlow)
+                        && ended.isPresent()
                 ? new Health.Unreachable(cause + "; " + ended.get(), isSlow)
                 : health;
     }

@@ -92,7 +92,8 @@ record PodStatusView(Pod pod) {
 
     /** A container that has just ended is not waiting yet. The kubelet's back-off message does not say why it ended. */
     private static Waiting waiting(ContainerStatus status) {
-        Optional<ContainerStateWaiting> waiting = Optional.ofNullable(status.getState().getWaiting());
+        Optional<ContainerStateWaiting> waiting =
+                Optional.ofNullable(status.getState().getWaiting());
         String reason =
                 waiting.map(known -> Objects.requireNonNullElse(known.getReason(), "Waiting"))
                         .orElse("Restarting");
@@ -103,7 +104,8 @@ record PodStatusView(Pod pod) {
         Optional<String> detail =
                 waiting.isEmpty() || reason.equals(CRASH_LOOP)
                         ? lastTermination(status)
-                        : waiting.map(ContainerStateWaiting::getMessage).flatMap(PodStatusView::oneLine);
+                        : waiting.map(ContainerStateWaiting::getMessage)
+                                .flatMap(PodStatusView::oneLine);
         return new Waiting(
                 Stream.of(Optional.of(reason), container, detail)
                         .flatMap(Optional::stream)
@@ -118,7 +120,9 @@ record PodStatusView(Pod pod) {
     private static Optional<String> lastTermination(ContainerStatus status) {
         return Optional.ofNullable(status.getState())
                 .map(ContainerState::getTerminated)
-                .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated))
+                .or(() ->
+                        Optional.ofNullable(status.getLastState())
+                                .map(ContainerState::getTerminated))
                 .map(PodStatusView::describe);
     }
 
@@ -148,7 +152,10 @@ record PodStatusView(Pod pod) {
     private static Optional<String> oneLine(String message) {
         return Optional.of(message.strip().replaceAll("\\s+", " "))
                 .filter(line -> !line.isEmpty())
-                .map(line -> line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);
+                .map(line ->
+                        line.length() > MESSAGE_LENGTH
+                                ? line.substring(0, MESSAGE_LENGTH) + "…"
+                                : line);
     }
 
     /** Returns when the running container started, or else when the Pod was created. */

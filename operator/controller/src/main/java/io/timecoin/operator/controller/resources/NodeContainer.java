@@ -77,7 +77,8 @@ public final class NodeContainer {
                 .withProtocol("TCP")
                 .endPort()
                 .withResources(resources(pool))
-                // A rollback deletes the Pod with its log, so the status must quote the error before.
+                // A rollback deletes the Pod with its log, so the status must quote the error
+                // before.
                 .withTerminationMessagePolicy(QUOTE_LOG)
                 .withSecurityContext(
                         restrictedSecurityContext().withReadOnlyRootFilesystem(true).build())
@@ -121,8 +122,8 @@ public final class NodeContainer {
     public static ResourceRequirements withSmallRequests(ResourceRequirements resources) {
         SortedMap<String, Quantity> requests = new TreeMap<>(resources.getLimits());
         requests.putAll(resources.getRequests());
-        requests.replaceAll(
-                (name, wanted) -> Collections.min(List.of(wanted, REQUESTS.getOrDefault(name, wanted))));
+        requests.replaceAll((name, wanted) ->
+                Collections.min(List.of(wanted, REQUESTS.getOrDefault(name, wanted))));
         return new ResourceRequirementsBuilder(resources).withRequests(requests).build();
     }
 

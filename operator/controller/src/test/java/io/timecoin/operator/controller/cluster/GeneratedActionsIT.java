@@ -92,7 +92,8 @@ class GeneratedActionsIT {
     }
 
     /** Chance rarely leads to a hold, so some sequences begin with one, and what matters in a hold is then likely. */
-    private static List<RandomOwner.Action> choices(boolean beginsHold, boolean isHeld, Random random) {
+    private static List<RandomOwner.Action> choices(
+            boolean beginsHold, boolean isHeld, Random random) {
         if (beginsHold) {
             return List.of(RandomOwner.Action.HOLD);
         }
@@ -106,12 +107,16 @@ class GeneratedActionsIT {
             TestCluster cluster, RandomOwner owner, long canaries, List<RandomOwner.Action> done) {
         if (done.getLast() == RandomOwner.Action.EDIT_A_POOL) {
             cluster.await("at rest after " + done, status -> isAtRest(status, owner));
-            assertThat(votersAhead(cluster)).as("after %s", done).isLessThanOrEqualTo(Math.max(1, canaries));
+            assertThat(votersAhead(cluster))
+                    .as("after %s", done)
+                    .isLessThanOrEqualTo(Math.max(1, canaries));
         } else if (done.getLast() == RandomOwner.Action.ABORT) {
             TimeNetworkStatus aborted =
                     cluster.await(
                             "aborted after " + done,
-                            status -> !hasReason(status, "AwaitingPromotion") && isAtRest(status, owner));
+                            status ->
+                                    !hasReason(status, "AwaitingPromotion")
+                                            && isAtRest(status, owner));
             if (hasReason(aborted, "RolledBack")) {
                 assertThat(votersAhead(cluster)).as("after %s", done).isZero();
             }
@@ -120,7 +125,8 @@ class GeneratedActionsIT {
 
     /** Counts the voters whose Pods do not run the stable image. */
     private static long votersAhead(TestCluster cluster) {
-        Optional<String> stable = Optional.ofNullable(cluster.status().stable()).map(StableRevision::image);
+        Optional<String> stable =
+                Optional.ofNullable(cluster.status().stable()).map(StableRevision::image);
         return cluster.all(Pod.class).stream()
                 .filter(pod -> !Labels.find(pod, Labels.POOL).equals(Optional.of("rpc")))
                 .map(pod -> pod.getSpec().getContainers().getFirst().getImage())

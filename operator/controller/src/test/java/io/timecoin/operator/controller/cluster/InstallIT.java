@@ -195,13 +195,18 @@ class InstallIT {
     @ValueSource(strings = {"testnet", "mixed-tiers", "mainnet"})
     void everyExampleOfANetworkIsAcceptedAndItsObjectsToo(
             String example, ApiServer.Running server, @TempDir Path folder) throws IOException {
-        String own = Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
+        String own =
+                Address.of(MasternodeKey.generate().publicKey(), NetworkType.MAINNET).toString();
         String text = Files.readString(MANIFESTS.resolve("networks/" + example + ".yaml"));
-        Path edited = Files.writeString(folder.resolve("network.yaml"), text.replaceAll("TIME1ChangeThis\\w+", own));
+        Path edited =
+                Files.writeString(
+                        folder.resolve("network.yaml"),
+                        text.replaceAll("TIME1ChangeThis\\w+", own));
         try (TestCluster cluster = new TestCluster(server)) {
             // The examples have masternodes that the scripted nodes do not know.
             cluster.stopControllers();
-            String printed = server.kubectl("apply", "-n", cluster.namespace(), "-f", edited.toString());
+            String printed =
+                    server.kubectl("apply", "-n", cluster.namespace(), "-f", edited.toString());
 
             assertThat(printed).contains("created");
             cluster.awaitTrue(

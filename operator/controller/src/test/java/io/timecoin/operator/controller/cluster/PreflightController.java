@@ -34,8 +34,12 @@ final class PreflightController {
 
     /** Each Pod has its Job's name. */
     void step() {
-        List<Job> jobs = watches.all(Job.class, namespace).stream().filter(job -> isCheck(job.getMetadata().getName())).toList();
-        Set<String> names = jobs.stream().map(job -> job.getMetadata().getName()).collect(Collectors.toSet());
+        List<Job> jobs =
+                watches.all(Job.class, namespace).stream()
+                        .filter(job -> isCheck(job.getMetadata().getName()))
+                        .toList();
+        Set<String> names =
+                jobs.stream().map(job -> job.getMetadata().getName()).collect(Collectors.toSet());
         for (Job job : jobs) {
             if (watches.find(Pod.class, namespace, job.getMetadata().getName()).isEmpty()) {
                 StatefulSetController.make(client, job, pod(job));
@@ -85,8 +89,12 @@ final class PreflightController {
     private static ContainerState state(Container check) {
         if (check.getImage().contains("missing")) {
             return "Never".equals(check.getImagePullPolicy())
-                    ? new ContainerStateBuilder().withNewWaiting("it is not present", "ErrImageNeverPull").build()
-                    : new ContainerStateBuilder().withNewWaiting("pull access denied", "ErrImagePull").build();
+                    ? new ContainerStateBuilder()
+                            .withNewWaiting("it is not present", "ErrImageNeverPull")
+                            .build()
+                    : new ContainerStateBuilder()
+                            .withNewWaiting("pull access denied", "ErrImagePull")
+                            .build();
         }
         String place =
                 check.getEnv().stream()

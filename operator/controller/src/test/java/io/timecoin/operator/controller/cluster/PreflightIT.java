@@ -45,7 +45,8 @@ class PreflightIT {
     @Order(2)
     void anImageThatIsNotFoundIsRefusedAndRestartsNoPod() {
         assertRefused(
-                TestCluster.YAML.replace("time-node:1.0.0", "missing:1.1.0\n  imagePullPolicy: Never"),
+                TestCluster.YAML.replace(
+                        "time-node:1.0.0", "missing:1.1.0\n  imagePullPolicy: Never"),
                 "image missing:1.1.0 is not found");
     }
 
@@ -56,7 +57,11 @@ class PreflightIT {
 
         assertThat(cluster.awaitCondition("Stalled", "RolledBack").getMessage()).contains(message);
         cluster.apply(TestCluster.YAML, Behaviour.GOOD);
-        cluster.await("complete again", status -> TestCluster.isComplete(status) && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status));
+        cluster.await(
+                "complete again",
+                status ->
+                        TestCluster.isComplete(status)
+                                && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status));
         assertThat(cluster.podIds()).isEqualTo(before);
     }
 
@@ -85,8 +90,11 @@ class PreflightIT {
     /** Applies the manifest, and waits until its preflight has ended and left no Job. */
     private PreflightStatus preflightOf(String yaml) {
         cluster.apply(yaml, Behaviour.GOOD);
-        String revision = Revision.of(cluster.find(TimeNetwork.class, "testnet").orElseThrow().getSpec()).id();
-        TimeNetworkStatus status = cluster.await("checked", now -> ended(now, revision).isPresent());
+        String revision =
+                Revision.of(cluster.find(TimeNetwork.class, "testnet").orElseThrow().getSpec())
+                        .id();
+        TimeNetworkStatus status =
+                cluster.await("checked", now -> ended(now, revision).isPresent());
         cluster.awaitTrue("without Jobs", () -> cluster.all(Job.class).isEmpty());
         return ended(status, revision).orElseThrow();
     }
@@ -100,6 +108,7 @@ class PreflightIT {
 
     private static String withVariable(String value) {
         return TestCluster.YAML.replace(
-                "tier: Free}", "tier: Free, env: [{name: TIME_LOG_LEVEL, value: %s}]}".formatted(value));
+                "tier: Free}",
+                "tier: Free, env: [{name: TIME_LOG_LEVEL, value: %s}]}".formatted(value));
     }
 }

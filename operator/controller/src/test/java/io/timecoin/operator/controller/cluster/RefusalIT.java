@@ -18,7 +18,9 @@ class RefusalIT {
     @Test
     void anObjectThatAQuotaForbidsIsToldUntilTheQuotaAllowsIt(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ResourceQuota quota = cluster.limit(TestObjects.quota(cluster.namespace(), "count/statefulsets.apps", "3"));
+            ResourceQuota quota =
+                    cluster.limit(
+                            TestObjects.quota(cluster.namespace(), "count/statefulsets.apps", "3"));
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
@@ -33,7 +35,8 @@ class RefusalIT {
     @Test
     void aPodThatAQuotaForbidsIsToldToo(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ResourceQuota quota = cluster.limit(TestObjects.quota(cluster.namespace(), "pods", "3"));
+            ResourceQuota quota =
+                    cluster.limit(TestObjects.quota(cluster.namespace(), "pods", "3"));
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 

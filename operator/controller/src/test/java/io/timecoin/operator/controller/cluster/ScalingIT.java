@@ -229,7 +229,8 @@ class ScalingIT {
         try (TestCluster cluster = new TestCluster(server, FOUR)) {
             cluster.bootstrap(FOUR);
             Optional<String> first = revision(cluster.status());
-            cluster.apply(FOUR.replace(GOLD, GOLD + "\n  - {name: extra, tier: Free}"), Behaviour.GOOD);
+            cluster.apply(
+                    FOUR.replace(GOLD, GOLD + "\n  - {name: extra, tier: Free}"), Behaviour.GOOD);
             awaitMembers(cluster, 5);
             cluster.awaitCondition("Scaled", "AsExpected");
             List<String> pods = cluster.podIds();

@@ -85,15 +85,15 @@ class ConsoleRequestsTest {
 
     private static ConfigMap request(String action, boolean immutable) {
         return new ConfigMapBuilder()
-                        .withNewMetadata()
-                        .withName("testnet-console")
-                        .withNamespace("time")
-                        .withUid("uid")
-                        .withResourceVersion("7")
-                        .endMetadata()
-                        .withImmutable(immutable)
-                        .withData(Map.of("action", action, "generation", "1"))
-                        .build();
+                .withNewMetadata()
+                .withName("testnet-console")
+                .withNamespace("time")
+                .withUid("uid")
+                .withResourceVersion("7")
+                .endMetadata()
+                .withImmutable(immutable)
+                .withData(Map.of("action", action, "generation", "1"))
+                .build();
     }
 
     private void reconcileThrice(TimeNetwork network, ConfigMap request) throws IOException {

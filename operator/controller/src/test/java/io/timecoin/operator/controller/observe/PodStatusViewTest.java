@@ -50,7 +50,10 @@ class PodStatusViewTest {
     void aCrashedNodeIsToldWithTheErrorAtTheEndOfItsLog(String field, String reason) {
         String log = "{}\\n".repeat(200) + "time-node: key.pem: there is no such key file\\n";
         PodStatusView pod =
-                pod("", "{name: node, %s: {terminated: {exitCode: 2, reason: Error, message: \"%s\"}}}".formatted(field, log));
+                pod(
+                        "",
+                        "{name: node, %s: {terminated: {exitCode: 2, reason: Error, message: \"%s\"}}}"
+                                .formatted(field, log));
         String end = "it ended last with exit code 2 (Error): key.pem: there is no such key file";
 
         assertThat(pod.state()).isEqualTo(new Waiting(reason + ": " + end));

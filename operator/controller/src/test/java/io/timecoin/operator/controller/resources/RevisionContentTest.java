@@ -62,7 +62,8 @@ class RevisionContentTest {
         RevisionContent earlier = revision(NETWORK);
         earlier.pools()
                 .values()
-                .forEach(pod -> pod.getSpec().getContainers().getFirst().setTerminationMessagePolicy(null));
+                .forEach(pod ->
+                        pod.getSpec().getContainers().getFirst().setTerminationMessagePolicy(null));
 
         assertThat(revision(NETWORK)).isNotEqualTo(earlier);
         assertThat(revision(NETWORK).isEquivalent(earlier, "gold", "testnet")).isTrue();

@@ -200,6 +200,7 @@ class HealthSummaryTest {
     private static MemberStatus member(
             String name, String revision, String version, String commit) {
         return new MemberStatus(
-                name, "pool", null, null, version, revision, true, 7, 3, null, 7, null, commit, null);
+                name, "pool", null, null, version, revision, true, 7, 3, null, 7, null, commit,
+                null);
     }
 }

@@ -202,13 +202,17 @@ class WaitConditionTest {
         assertThat(
                         abort.reached(
                                 DESIRED,
-                                paused(RolloutStatus.builder("a", OLD, RolloutStep.UPGRADING, later)),
+                                paused(
+                                        RolloutStatus.builder(
+                                                "a", OLD, RolloutStep.UPGRADING, later)),
                                 true))
                 .isEmpty();
         assertThat(
                         abort.reached(
                                 DESIRED,
-                                paused(RolloutStatus.builder("c", NEW, RolloutStep.UPGRADING, later)),
+                                paused(
+                                        RolloutStatus.builder(
+                                                "c", NEW, RolloutStep.UPGRADING, later)),
                                 true))
                 .contains(new Outcome.Superseded(NEW));
     }
