@@ -121,7 +121,7 @@ public final class Preflight {
     }
 
     private static Transition waitFor(ReconcileContext context, List<String> pools) {
-        return context.waitFor("preflight of " + MessageText.abbreviate(pools));
+        return context.waitFor("the check of the settings of " + MessageText.abbreviate(pools));
     }
 
     private static void end(

@@ -35,14 +35,13 @@ final class RemovalOrder {
 
     /** Whether a masternode is to be removed, or a replacement has started, so that scaling does not wait for the end of a rollout. */
     static boolean isPending(ReconcileContext context) {
+        ScalingStatus stored = context.input().previous().scaling();
         return !context.dropped().isEmpty()
                 || !context.input().roster().gone().isEmpty()
                 || !Replacements.onChange(context).isEmpty()
-                || context.network().masternodes().stream()
-                        .anyMatch(one ->
-                                context.input()
-                                        .scalingStep(one)
-                                        .equals(Optional.of(ScalingStep.LEAVING)));
+                || (stored != null
+                        && (stored.step() == ScalingStep.LEAVING
+                                || stored.step() == ScalingStep.REMOVING));
     }
 
     /** Describes the removal that the rollout in progress has to outlast; empty if there is none, and in a rollback. */

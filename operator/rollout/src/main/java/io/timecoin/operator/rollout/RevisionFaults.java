@@ -2,11 +2,14 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Replacements;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
@@ -39,17 +42,31 @@ final class RevisionFaults {
                                 .formatted(context.current().image(), builds));
     }
 
-    /** A joining masternode is in no wave, and its sync has no deadline; but it must not keep crashing. */
+    /** A joining masternode is in no wave, and its sync has no deadline; but it must start and connect. */
     private static Optional<String> failedReplacement(ReconcileContext context) {
+        Duration deadline = context.input().spec().rollout().progressDeadline().duration();
         return Replacements.onChange(context).stream()
-                .filter(one -> one.runs(context.target().id()) && one.isInCrashLoop())
-                .findFirst()
-                .map(one ->
+                .filter(one -> one.runs(context.target().id()))
+                .flatMap(one -> crashLoop(one).or(() -> isolation(one, deadline)).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> crashLoop(Masternode joiner) {
+        return joiner.isInCrashLoop()
+                        && joiner.container() instanceof ContainerState.Waiting waiting
+                ? Optional.of(
                         "version: %s is in a crash loop%s"
-                                .formatted(
-                                        one.name(),
-                                        one.container() instanceof ContainerState.Waiting waiting
-                                                ? waiting.detail()
-                                                : ""));
+                                .formatted(joiner.name(), waiting.detail()))
+                : Optional.empty();
+    }
+
+    private static Optional<String> isolation(Masternode joiner, Duration deadline) {
+        return joiner.status()
+                .filter(status ->
+                        status.handshakes().completed() == 0
+                                && status.uptime().compareTo(deadline) > 0)
+                .map(_ ->
+                        "handshakes: %s has completed none in %s"
+                                .formatted(joiner.name(), MessageText.of(deadline)));
     }
 }

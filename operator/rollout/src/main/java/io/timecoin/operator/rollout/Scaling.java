@@ -116,7 +116,7 @@ final class Scaling {
 
     /**
      * Returns the masternodes that join before the next departure. During a rollout, those are only replacements. One
-     * that cannot start yet does not delay the removal of a voter that is down.
+     * that cannot start yet delays neither the others nor the removal of a voter that is down.
      */
     private static List<Masternode> joinersNow(ReconcileContext context) {
         List<Masternode> joiners = admittedJoiners(context.input());
@@ -128,10 +128,11 @@ final class Scaling {
         }
         boolean isRemovalUrgent =
                 leavers(context.input()).stream().anyMatch(context.network()::isDown);
-        return joiners.stream()
-                .filter(one ->
-                        !isRemovalUrgent || Replacements.revisionFor(context, one).isPresent())
-                .toList();
+        List<Masternode> startable =
+                joiners.stream()
+                        .filter(one -> Replacements.revisionFor(context, one).isPresent())
+                        .toList();
+        return startable.isEmpty() && !isRemovalUrgent ? joiners : startable;
     }
 
     private static List<Masternode> admittedJoiners(ReconcileInput input) {

@@ -62,14 +62,7 @@ final class Phases {
     /** Summarizes the rollout for a table column. */
     static String summary(RolloutStatus rollout) {
         return switch (rollout.step()) {
-            case UPGRADING ->
-                    isInPreflight(rollout)
-                            ? "preflight"
-                            : "wave "
-                                    + rollout.wave()
-                                    + "/"
-                                    + rollout.waves()
-                                    + (Promotions.hold(rollout).isPresent() ? ", held" : "");
+            case UPGRADING -> progress(rollout);
             case FINAL_GATE -> "final gate";
             case ROLLING_BACK -> "rollback " + rollout.wave() + "/" + rollout.waves();
             case FINAL_GATE_OF_ROLLBACK -> "final gate of rollback";
@@ -80,9 +73,15 @@ final class Phases {
         };
     }
 
-    private static boolean isInPreflight(RolloutStatus rollout) {
+    private static String progress(RolloutStatus rollout) {
         PreflightStatus preflight = rollout.preflight();
-        return preflight != null && preflight.step() == PreflightStep.RUNNING;
+        if (preflight != null && preflight.step() == PreflightStep.RUNNING) {
+            return "preflight";
+        }
+        String held = Promotions.hold(rollout).isPresent() ? ", held" : "";
+        return rollout.wave() == 0
+                ? "before wave 1"
+                : "wave " + rollout.wave() + "/" + rollout.waves() + held;
     }
 
     /** Summarizes the scaling step and what it waits for. */

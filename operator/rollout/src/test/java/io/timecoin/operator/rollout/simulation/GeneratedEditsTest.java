@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout.simulation;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@link RolloutProperties} hold for generated sequences of edits, and each sequence reaches its spec. */
 class GeneratedEditsTest {
@@ -16,6 +17,13 @@ class GeneratedEditsTest {
     @ParameterizedTest
     @MethodSource("sequences")
     void thePropertiesHold(int seed) {
+        new EditSequence(seed).run();
+    }
+
+    /** Each found a wait that named nothing to do, or one canary too many. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 28, 668, 747})
+    void theyHoldForSequencesThatFoundAFault(int seed) {
         new EditSequence(seed).run();
     }
 }

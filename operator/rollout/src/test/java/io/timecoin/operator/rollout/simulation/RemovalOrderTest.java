@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One edit that drops a masternode and changes the others. */
@@ -64,14 +65,22 @@ class RemovalOrderTest {
                 .runUntil(RolloutStep.COMPLETE);
     }
 
-    @Test
-    void aReplacementThatCrashesFailsTheRolloutAndTheLiveVoterStays() {
-        Scenario scenario = running(FOUR, false);
+    @ParameterizedTest
+    @CsvSource({
+        "CRASHES, version: spare-0 is in a crash loop",
+        "CANNOT_HANDSHAKE, handshakes: spare-0 has completed none"
+    })
+    void aBadReplacementFailsTheRolloutAndTheLiveVoterStays(Behaviour behaviour, String failure) {
+        Scenario scenario =
+                running(
+                        Networks.withRollout(
+                                FOUR, rollout -> rollout.put("progressDeadline", "30s")),
+                        false);
 
-        replaceFree(scenario, Behaviour.CRASHES).runUntil(RolloutStep.ROLLED_BACK);
+        replaceFree(scenario, behaviour).runUntil(RolloutStep.ROLLED_BACK);
         scenario.run(Duration.ofSeconds(20));
 
-        assertThat(scenario.rollout().failure()).startsWith("version: spare-0 is in a crash loop");
+        assertThat(scenario.rollout().failure()).startsWith(failure);
         assertThat(actions(scenario)).containsExactly("Assign spare-0");
         assertThat(FailureTest.condition(scenario, "Scaled").getReason())
                 .isEqualTo("RevisionMissing");
