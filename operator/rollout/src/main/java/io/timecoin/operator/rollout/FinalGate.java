@@ -11,7 +11,6 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -34,9 +33,6 @@ final class FinalGate {
     private FinalGate() {}
 
     static Transition enter(ReconcileContext context, boolean keepSamples) {
-        Duration patience =
-                Gates.expectedWait(context.input().spec(), true)
-                        .plus(ProgressDeadline.FINAL_MARGIN);
         RolloutStep step =
                 context.isRollback() ? RolloutStep.FINAL_GATE_OF_ROLLBACK : RolloutStep.FINAL_GATE;
         int waves = context.current().wave();
@@ -44,7 +40,7 @@ final class FinalGate {
                 next.step(step)
                         .waves(waves)
                         .upgrading(List.of())
-                        .deadlineAt(context.now().plus(patience)));
+                        .deadlineAt(ProgressDeadline.ofFinalGate(context)));
         if (keepSamples) {
             return new Transition.Evaluate();
         }

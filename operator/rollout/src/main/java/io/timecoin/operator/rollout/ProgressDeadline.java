@@ -25,7 +25,7 @@ final class ProgressDeadline {
     private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
 
     /** The time that the final gate gets beyond its duration on a healthy network (rollouts.md). */
-    static final Duration FINAL_MARGIN = Duration.ofMinutes(5);
+    private static final Duration FINAL_MARGIN = Duration.ofMinutes(5);
 
     private ProgressDeadline() {}
 
@@ -77,6 +77,8 @@ final class ProgressDeadline {
                         .orElseGet(() -> "samples: " + rollout.passes() + " passed in a row");
         if (!gateContext.isFinalGate()) {
             start(context);
+        } else if (rollout.deadlineAt() == null) {
+            context.change(next -> next.deadlineAt(ofFinalGate(context)));
         }
         if (report.failsOnly(GateName.BLOCKS)) {
             extend(context, blocksDeadline(context, gateContext));
@@ -137,6 +139,13 @@ final class ProgressDeadline {
             Duration patience = context.input().spec().rollout().progressDeadline().duration();
             context.change(next -> next.deadlineAt(context.now().plus(patience)));
         }
+    }
+
+    /** Returns the deadline of a final gate that begins now, or continues after a wait without one. */
+    static Instant ofFinalGate(ReconcileContext context) {
+        return context.now()
+                .plus(Gates.expectedWait(context.input().spec(), true))
+                .plus(FINAL_MARGIN);
     }
 
     static boolean isHalfExpired(ReconcileContext context) {
