@@ -8,7 +8,9 @@ import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.plan.Canaries;
+import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -19,6 +21,7 @@ import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,6 +91,32 @@ final class CanaryHold {
     static List<String> canaries(ReconcileContext context) {
         return Canaries.tested(context.network(), Scopes.current(context)).stream()
                 .map(Masternode::name)
+                .toList();
+    }
+
+    /**
+     * Names the masternodes of a wave that must not get the change after all. They were down when it was planned, and
+     * so beyond the limit, but have come back before their restart.
+     */
+    static List<String> beyondLimit(ReconcileContext context, List<Masternode> pending) {
+        if (!Promotions.isAwaited(context)) {
+            return List.of();
+        }
+        Network network = context.network();
+        RolloutScope scope = Scopes.current(context);
+        int changed =
+                network.masternodes(one ->
+                                network.isRegistered(one)
+                                        && scope.runsChange(one)
+                                        && (network.isLive(one)
+                                                || !scope.excused().contains(one.name())))
+                        .size();
+        return pending.stream()
+                .filter(one ->
+                        network.isRegistered(one) && !network.isDown(one) && !scope.runsChange(one))
+                .map(Masternode::name)
+                .sorted(Comparator.comparing(scope.excused()::contains))
+                .skip(Math.max(0, context.limits().canary() - changed))
                 .toList();
     }
 

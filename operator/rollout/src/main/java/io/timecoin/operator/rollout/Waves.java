@@ -144,6 +144,15 @@ final class Waves {
         }
         List<Masternode> outdated = Scopes.current(context).outdated(context.network());
         List<Masternode> pending = wave.stream().filter(outdated::contains).toList();
+        List<String> surplus = CanaryHold.beyondLimit(context, pending);
+        if (!surplus.isEmpty()) {
+            List<String> rest =
+                    context.current().upgrading().stream()
+                            .filter(name -> !surplus.contains(name))
+                            .toList();
+            context.change(next -> next.upgrading(rest));
+            return new Transition.Evaluate();
+        }
         if (!pending.isEmpty()) {
             return assign(context, pending);
         }

@@ -252,7 +252,7 @@ final class EditSequence {
 
     private void promote() {
         if (Promotions.hold(scenario.rollout()).isPresent()) {
-            properties.release(scenario.rollout().revision());
+            properties.promote(scenario.rollout().revision());
             annotate(Promotions.ANNOTATION, Promotions.valueFor(scenario.rollout()));
         }
     }

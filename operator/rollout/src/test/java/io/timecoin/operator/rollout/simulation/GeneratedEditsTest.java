@@ -22,7 +22,7 @@ class GeneratedEditsTest {
 
     /** Each found a wait that named nothing to do, or one canary too many. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 28, 668, 747, 1131})
+    @ValueSource(ints = {3, 28, 668, 747, 1131, 3434})
     void theyHoldForSequencesThatFoundAFault(int seed) {
         new EditSequence(seed).run();
     }

@@ -42,6 +42,12 @@ final class RolloutProperties {
         released.add(revision);
     }
 
+    /** Releases a revision, and with it the edits that it superseded. */
+    void promote(String revision) {
+        release(revision);
+        network.nodes().forEach(node -> release(node.assigned));
+    }
+
     /** The masternodes that were assigned another revision, in order. */
     List<String> restarts() {
         return restarts;
