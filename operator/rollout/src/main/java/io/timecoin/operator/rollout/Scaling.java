@@ -116,7 +116,8 @@ final class Scaling {
 
     /**
      * Returns the masternodes that join before the next departure. During a rollout, those are only replacements. One
-     * that cannot start yet delays neither the others nor the removal of a voter that is down.
+     * that cannot start yet delays neither the others nor the removal of a voter that is down, once the
+     * preflight is over.
      */
     private static List<Masternode> joinersNow(ReconcileContext context) {
         List<Masternode> joiners = admittedJoiners(context.input());
@@ -126,8 +127,11 @@ final class Scaling {
                             ? Replacements.onChange(context)
                             : Removals.replacements(context.input());
         }
+        boolean isBeforeWaves =
+                context.active().filter(rollout -> rollout.strategy() == null).isPresent();
         boolean isRemovalUrgent =
-                leavers(context.input()).stream().anyMatch(context.network()::isDown);
+                !isBeforeWaves
+                        && leavers(context.input()).stream().anyMatch(context.network()::isDown);
         List<Masternode> startable =
                 joiners.stream()
                         .filter(one -> Replacements.revisionFor(context, one).isPresent())

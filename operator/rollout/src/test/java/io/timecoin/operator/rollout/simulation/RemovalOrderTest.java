@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,6 +171,11 @@ class RemovalOrderTest {
     private static Scenario running(TimeNetworkSpec spec, boolean isFreeDead) {
         Scenario scenario = Scenario.admitting(spec).comparingTemplates();
         scenario.network.breakHost("free-0", isFreeDead);
+        Instant checked = scenario.network.now().plusSeconds(10);
+        scenario.operator.runPreflights(_ ->
+                scenario.network.now().isAfter(checked)
+                        ? Optional.of(new PreflightResult.Passed())
+                        : Optional.empty());
         scenario.run(Duration.ofSeconds(5)).operator.actions().clear();
         return scenario;
     }
