@@ -124,6 +124,7 @@ class ConsoleTest {
     @Test
     void theVerdictSaysTheWordsOfTheConditionsThatAreNotFine() throws IOException {
         network.status = running("BlocksAdvancing", "False", "no block since 12:00");
+        restartConsole();
 
         JsonNode verdict = Asking.ask(console, "GET /", LOCAL).json().path("verdict");
 
