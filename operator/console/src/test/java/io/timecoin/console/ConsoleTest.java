@@ -151,6 +151,7 @@ class ConsoleTest {
     @Test
     void aNetworkWithoutUnhealthyConditionsIsHealthy() throws IOException {
         network.status = running("Degraded", "False", "no manual action is needed");
+        restartConsole();
 
         assertThat(Asking.ask(console, "GET /", LOCAL).json().at("/verdict/level").asText())
                 .isEqualTo("well");
@@ -210,6 +211,7 @@ class ConsoleTest {
                                         .waitingFor("ready: gold-01 is not ready")
                                         .build())
                         .build();
+        restartConsole();
 
         JsonNode page = Asking.ask(console, "GET /rollout", LOCAL).json();
 
