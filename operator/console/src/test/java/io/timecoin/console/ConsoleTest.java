@@ -189,6 +189,37 @@ class ConsoleTest {
     }
 
     @Test
+    void aSilentMasternodeIsRestartingOnlyInItsWaveAndWithoutAnotherCause() throws IOException {
+        String silent = " does not answer, and no masternode is connected with it";
+        String crashed = "gold-01 does not answer after 1 restart: connection refused";
+        network.status =
+                TimeNetworkStatus.builder()
+                        .rollout(
+                                RolloutStatus.builder(
+                                                "new",
+                                                "node:2",
+                                                RolloutStep.UPGRADING,
+                                                Instant.EPOCH)
+                                        .upgrading(List.of("gold-01"))
+                                        .waitingFor("version: gold-01" + silent)
+                                        .gates(
+                                                List.of(
+                                                        new GateStatus("version", false, "gold-01" + silent),
+                                                        new GateStatus("handshakes", false, "gold-02 does not answer"),
+                                                        new GateStatus("ready", false, crashed)))
+                                        .build())
+                        .build();
+        restartConsole();
+
+        JsonNode page = Asking.ask(console, "GET /rollout", LOCAL).json();
+
+        assertThat(page.path("gates").findValuesAsText("waitsFor"))
+                .startsWith("gold-01 is restarting", "gold-02 does not answer", crashed);
+        assertThat(page.path("masternodes").findValuesAsText("waitingFor"))
+                .containsExactly("version: gold-01 is restarting");
+    }
+
+    @Test
     void gatesAreShownAsTheStatusListsThem() throws IOException {
         network.status =
                 TimeNetworkStatus.builder()

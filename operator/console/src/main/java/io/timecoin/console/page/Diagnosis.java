@@ -9,6 +9,7 @@ import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,12 +35,32 @@ record Diagnosis(String sentence, String advice) {
     private static final Diagnosis OTHER =
             new Diagnosis("Blocks and payments continue, but the network needs attention.", "");
 
+    /** What the gates say of a masternode that is down for no known cause. */
+    private static final List<String> SILENCE =
+            List.of(" does not answer", " does not answer, and no masternode is connected with it");
+
     static Diagnosis of(String network, HealthSummary health) {
         return switch (health.level()) {
             case HEALTHY -> healthy(network, health);
             case CHANGING -> changing(network, health);
             case DEGRADED, UNAVAILABLE -> worstProblem(health);
         };
+    }
+
+    /**
+     * Rewords a gate's message that only says that a masternode is silent, if its wave is restarting it. A message with a
+     * cause, such as a crash, stays as it is.
+     */
+    static String explainRestart(String message, List<String> restarting) {
+        for (String name : restarting) {
+            for (String silence : SILENCE) {
+                if ((" " + message).endsWith(" " + name + silence)) {
+                    return message.substring(0, message.length() - silence.length())
+                            + " is restarting";
+                }
+            }
+        }
+        return message;
     }
 
     private static Diagnosis healthy(String network, HealthSummary health) {

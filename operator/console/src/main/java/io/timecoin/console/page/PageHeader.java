@@ -59,12 +59,11 @@ final class PageHeader {
 
     private static void addBanner(ObjectNode json, String network, HealthSummary health) {
         Diagnosis diagnosis = Diagnosis.of(network, health);
+        String progress = health.rolloutProgress().flatMap(RolloutProgress::message).orElse("");
         json.put("level", released(health.level()))
                 .put("sentence", diagnosis.sentence())
                 .put("advice", diagnosis.advice())
-                .put(
-                        "progress",
-                        health.rolloutProgress().flatMap(RolloutProgress::message).orElse(""));
+                .put("progress", Diagnosis.explainRestart(progress, health.restarting()));
         addConditions(json.putArray("troubles"), health.unhealthy());
         addConditions(json.putArray("warnings"), health.warnings());
     }

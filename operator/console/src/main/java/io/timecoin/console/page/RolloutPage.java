@@ -14,6 +14,7 @@ import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.gates.GateName;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -41,7 +42,7 @@ final class RolloutPage {
                 .ifPresent(rollout -> {
                     snapshot.nodes()
                             .forEach(node -> masternodes.add(masternode(node, health, rollout)));
-                    addGates(gates, rollout);
+                    addGates(gates, rollout, health.restarting());
                 });
         snapshot.events().reversed().stream().limit(EVENTS).forEach(json.putArray("events")::add);
         return json;
@@ -74,7 +75,7 @@ final class RolloutPage {
             json.put("failure", failure);
         }
         if (mentions(waitingFor, node.name())) {
-            json.put("waitingFor", waitingFor);
+            json.put("waitingFor", Diagnosis.explainRestart(waitingFor, health.restarting()));
         }
         return json;
     }
@@ -106,19 +107,20 @@ final class RolloutPage {
                 .find();
     }
 
-    private static void addGates(ArrayNode list, RolloutStatus rollout) {
+    private static void addGates(ArrayNode list, RolloutStatus rollout, List<String> restarting) {
         for (GateName gate : GateName.values()) {
             Optional<GateStatus> result =
                     rollout.gates().stream()
                             .filter(one -> one.name().equals(gate.text()))
                             .findFirst();
+            String waitsFor = result.map(GateStatus::message).orElse("");
             list.addObject()
                     .put("name", gate.text())
                     .put(
                             "holds",
                             result.map(GateStatus::passed)
                                     .orElse(rollout.step() == RolloutStep.COMPLETE))
-                    .put("waitsFor", result.map(GateStatus::message).orElse(""));
+                    .put("waitsFor", Diagnosis.explainRestart(waitsFor, restarting));
         }
     }
 }

@@ -54,7 +54,7 @@ function move(event) {
 
 /** A small network has room to show the details in each cell. */
 const details = pair => !pair.connected ? "" : html`
-  <span>${trip(pair)}</span> <span>${age(pair)}</span>`;
+  <span>${pair.rttMillis === undefined ? "" : "ping "}${trip(pair)}</span> <span class="age">up ${age(pair)}</span>`;
 
 function matrix({masternodes, pairs}, redraw) {
   let index = 0;
