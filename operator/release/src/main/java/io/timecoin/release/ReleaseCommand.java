@@ -62,8 +62,8 @@ final class ReleaseCommand implements Callable<Integer> {
     @Option(
             names = "--base",
             paramLabel = "IMAGE",
-            defaultValue = ContainerBuild.JAVA,
-            description = "The Java 25 base image. Default: ${DEFAULT-VALUE}.")
+            defaultValue = ContainerBuild.DEFAULT_BASE,
+            description = "The Java 25 base image. Default: TIMENET_BASE_IMAGE, or " + ContainerBuild.JAVA + ".")
     private String base = "";
 
     @Option(

@@ -33,6 +33,9 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     /** The default base image for pushed images. */
     public static final String JAVA = "eclipse-temurin:25-jre";
 
+    /** The default of {@code --base} in picocli's notation: the environment may name a mirror. */
+    public static final String DEFAULT_BASE = "${env:TIMENET_BASE_IMAGE:-" + JAVA + "}";
+
     /** Creates a builder for the context's checkout. */
     public static ContainerBuild on(CliContext context) {
         return on(context, context.clock());

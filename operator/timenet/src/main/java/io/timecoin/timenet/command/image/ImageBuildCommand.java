@@ -73,8 +73,8 @@ public final class ImageBuildCommand implements Callable<Integer> {
     @Option(
             names = "--base",
             paramLabel = "IMAGE",
-            defaultValue = ContainerBuild.JAVA,
-            description = "The Java 25 base image for pushed images. Default: ${DEFAULT-VALUE}.")
+            defaultValue = ContainerBuild.DEFAULT_BASE,
+            description = "The Java 25 base image for pushed images. Default: TIMENET_BASE_IMAGE, or " + ContainerBuild.JAVA + ".")
     private String base = "";
 
     public ImageBuildCommand(CliContext context) {
