@@ -12,7 +12,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.timenet.state.NetworkFolder;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -23,10 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Opens the console of a real network in a real browser, and compares the page with the status. {@code -Ddocs.update=true} retakes the
- * manual's screenshots.
- */
+/** Opens the console of a real network in a real browser, and compares the page with the status. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ConsoleScenarios {
@@ -52,12 +48,13 @@ abstract class ConsoleScenarios {
             assertShows(page, "#missed", () -> chain().missedSlots());
             assertShows(page, "#version", () -> status().version());
             assertShows(page, "#connections", () -> connections().summary());
-            takePictureOnceHealthy(page, "overview");
+            assertThat(page.locator(".verdict.well")).isVisible();
 
             follow(page, "Connections");
             assertThat(page.locator("td[data-pair]")).hasCount(connections().expected());
+            assertThat(page.locator("td[data-pair]").first()).containsText("up ");
             assertShows(page, "#established", () -> connections().established());
-            takePictureOnceHealthy(page, "connections");
+            assertThat(page.locator(".verdict.well")).isVisible();
 
             NodeStatus.RecentBlock newest =
                     new Node(timenet.rpc(0)).status().orElseThrow().chain().recent().getFirst();
@@ -145,7 +142,6 @@ abstract class ConsoleScenarios {
             page.locator("#resume").click();
             assertThat(page.locator(".node.good").first()).isVisible();
             assertThat(page.locator(".gates .waits").first()).isVisible();
-            takePicture(page, "rollout");
 
             timenet.run("up").succeeded();
             assertThat(page.locator("#image")).hasText("time-node:1.3.1");
@@ -169,7 +165,7 @@ abstract class ConsoleScenarios {
         return keyedAddress.replaceAll("#.*", "");
     }
 
-    private static void follow(Page page, String link) {
+    static void follow(Page page, String link) {
         page.locator("header nav a", new Page.LocatorOptions().setHasText(link)).click();
     }
 
@@ -178,19 +174,6 @@ abstract class ConsoleScenarios {
         Eventually.await(
                 place + " as the status has it",
                 () -> page.locator(place).innerText().equals(String.valueOf(value.get())));
-    }
-
-    private static void takePictureOnceHealthy(Page page, String name) {
-        assertThat(page.locator(".verdict.well")).isVisible();
-        takePicture(page, name);
-    }
-
-    private static void takePicture(Page page, String name) {
-        if (Boolean.getBoolean("docs.update")) {
-            page.screenshot(
-                    new Page.ScreenshotOptions()
-                            .setPath(Path.of("../../docs/images", name + ".png")));
-        }
     }
 
     private TimeNetworkStatus status() {

@@ -12,6 +12,7 @@ import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.timecoin.timenet.image.Architecture;
@@ -24,8 +25,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,6 +64,7 @@ final class LoopbackRegistry implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
     private final HttpContext api;
+    private final List<HttpServer> pullServers = new ArrayList<>();
 
     static {
         // Images are large, and Java's own TLS and SHA-256 are slow under C1.
@@ -107,6 +111,22 @@ final class LoopbackRegistry implements AutoCloseable {
     /** The prefix of image names in this registry. */
     String address() {
         return "localhost:" + server.getAddress().getPort();
+    }
+
+    /** Also serves pulls over plain HTTP on another address of this machine, and returns that URL. */
+    String servePullsOn(InetAddress address) throws IOException {
+        HttpServer pulls = HttpServer.create(new InetSocketAddress(address, 0), 0);
+        pulls.setExecutor(threads);
+        pulls.createContext(
+                "/v2/",
+                exchange -> {
+                    try (exchange) {
+                        give(exchange, exchange.getRequestURI().getPath());
+                    }
+                });
+        pulls.start();
+        pullServers.add(pulls);
+        return "http://%s:%d".formatted(address.getHostAddress(), pulls.getAddress().getPort());
     }
 
     /** Pushes an empty base image that claims to contain Java, and returns its name. */
@@ -183,6 +203,12 @@ final class LoopbackRegistry implements AutoCloseable {
         return json("/v2/%s/manifests/%s".formatted(name, tag));
     }
 
+    /** The digest of the manifest that was pushed under a name and tag. */
+    Optional<String> manifestDigest(String name, String tag) {
+        return Optional.ofNullable(contents.get("/v2/%s/manifests/%s".formatted(name, tag)))
+                .map(content -> digest(content.bytes));
+    }
+
     /** The JSON that was pushed as a blob. */
     Optional<JsonNode> blob(String name, String digest) throws IOException {
         return json("/v2/%s/blobs/%s".formatted(name, digest));
@@ -215,6 +241,7 @@ final class LoopbackRegistry implements AutoCloseable {
         }
         exchange.getResponseHeaders().set("Content-Type", content.type);
         exchange.getResponseHeaders().set("Docker-Content-Digest", digest(content.bytes));
+        exchange.getResponseHeaders().set("Content-Length", Integer.toString(content.bytes.length));
         boolean whole = exchange.getRequestMethod().equals("GET") && content.bytes.length > 0;
         exchange.sendResponseHeaders(200, whole ? content.bytes.length : -1);
         if (whole) {
@@ -264,6 +291,7 @@ final class LoopbackRegistry implements AutoCloseable {
 
     @Override
     public void close() {
+        pullServers.forEach(pulls -> pulls.stop(0));
         server.stop(0);
         threads.close();
     }

@@ -95,8 +95,13 @@ public final class Timenet implements Reportable {
 
     /** Starts the default network with the shared images. */
     CommandResult up() {
+        return up(testnet());
+    }
+
+    /** Starts a network with the shared images. Its name must be {@code testnet}. */
+    CommandResult up(Path manifest) {
         useImages(SharedImages.ofNodes());
-        return run("up", testnet().toString(), portOption());
+        return run("up", manifest.toString(), portOption());
     }
 
     /** Joins the chain of another local network with one masternode. */
