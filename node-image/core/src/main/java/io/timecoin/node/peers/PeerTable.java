@@ -97,10 +97,8 @@ public final class PeerTable {
                 context.dialer().configure(peers);
                 context.search().begin();
             }
-            case PeerEvent.AddressesLoaded(List<KnownPeer> saved) -> {
-                context.known().restore(saved);
-                saved.forEach(peer -> context.book().onAnnounced(peer.address(), peer.id()));
-            }
+            case PeerEvent.AddressesLoaded(List<KnownPeer> saved) ->
+                    context.known().restore(saved, context.book());
             case PeerEvent.Announced(ConnectionId from, NodeId member, String address) ->
                     sessions.find(from)
                             .ifPresent(session -> addresses.onAnnounced(session, member, address));

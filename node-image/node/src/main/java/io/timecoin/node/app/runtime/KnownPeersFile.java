@@ -32,8 +32,10 @@ final class KnownPeersFile implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("peers");
 
-    /** In bytes; more than {@link KnownPeer#MAX_REMEMBERED} lines with the longest host names. */
-    private static final int MAX_BYTES = 128 << 10;
+    /** Room for a node ID, the longest host name and a port. */
+    private static final int MAX_LINE_BYTES = 330;
+
+    private static final int MAX_BYTES = KnownPeer.MAX_REMEMBERED * MAX_LINE_BYTES;
 
     /** A peer chooses its own address, which must not add lines to the file. */
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) ([!-~]+)");

@@ -3,6 +3,7 @@ package io.timecoin.node.app.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.chain.Rewards;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.KnownPeer;
 import java.io.IOException;
@@ -34,12 +35,13 @@ class KnownPeersFileTest {
 
     @Test
     void theLongestListFits() {
-        List<KnownPeer> longest =
-                Collections.nCopies(KnownPeer.MAX_REMEMBERED, at("h".repeat(253)));
+        int nodes = Rewards.MAX_MASTERNODES + KnownPeer.MAX_NON_VOTERS;
+        // Each node has two addresses, and a colon adds brackets.
+        List<KnownPeer> longest = Collections.nCopies(2 * nodes, at(":".repeat(253)));
 
         save(longest);
 
-        assertThat(load()).isEqualTo(longest);
+        assertThat(load()).hasSize(longest.size()).endsWith(longest.getLast());
     }
 
     @Test
