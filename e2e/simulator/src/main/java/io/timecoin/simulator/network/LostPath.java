@@ -54,6 +54,10 @@ final class LostPath {
         }
     }
 
+    boolean isSuspect() {
+        return monitor.isSuspect();
+    }
+
     private void retransmitAfter(Duration timeout) {
         time.after(
                 timeout,

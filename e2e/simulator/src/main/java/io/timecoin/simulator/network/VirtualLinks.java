@@ -268,6 +268,8 @@ public final class VirtualLinks {
         if (sockets.containsKey(socket.other.id)) {
             socket.lostPath = Optional.empty();
             release(socket);
+        } else if (socket.lostPath.filter(LostPath::isSuspect).isPresent()) {
+            pathDied(socket);
         } else if (sockets.remove(socket.id) != null) {
             closed(socket, "connection reset");
         }

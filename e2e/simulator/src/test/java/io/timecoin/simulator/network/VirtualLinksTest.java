@@ -7,6 +7,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerEvent.ConnectionClosed;
 import io.timecoin.node.peers.api.PeerEvent.MessageReceived;
+import io.timecoin.node.peers.api.PeerEvent.PathLost;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.Message;
@@ -19,6 +20,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the real transport does not promise varies with the seed. */
 class VirtualLinksTest {
@@ -60,6 +63,32 @@ class VirtualLinksTest {
             network.time.run(Duration.ofMinutes(1));
             return host.events.stream().filter(kind::isInstance).count();
         }
+    }
+
+    /** The end that gives up first resets the other, which may be the only one that can dial. */
+    @ParameterizedTest(name = "{0} s at a latency of {1} ms")
+    @CsvSource({"6, 75", "8, 75", "10, 75", "10, 1500"})
+    void bothEndsReportAnOutageAsALostPath(int seconds, int latencyMillis) {
+        assertThat(
+                        outcomes(pair -> {
+                            pair.partition();
+                            Duration latency = Duration.ofMillis(latencyMillis);
+                            pair.network.conditions.latency(latency, latency.plusMillis(1));
+                            pair.network.links.beginOutage();
+                            pair.network.links.send(
+                                    pair.dialer,
+                                    pair.network
+                                            .links
+                                            .connection(pair.dialer, pair.acceptor)
+                                            .orElseThrow(),
+                                    PING);
+                            pair.network.time.run(Duration.ofSeconds(seconds));
+                            pair.network.conditions.partition(List.of());
+                            pair.network.links.resume();
+                            return pair.count(pair.dialer, PathLost.class)
+                                    + pair.count(pair.acceptor, PathLost.class);
+                        }))
+                .containsOnly(2L);
     }
 
     @Test

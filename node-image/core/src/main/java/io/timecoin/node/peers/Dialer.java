@@ -330,7 +330,7 @@ final class Dialer {
         }
     }
 
-    /** After a short outage only this end may have given up, and the other then sees an ordinary reset. */
+    /** The other end may not have noticed the outage, and then sees an ordinary reset. */
     private void addVoterThatDialledIn(Session session) {
         session.announcedAddress()
                 .filter(address -> !targets.containsKey(address))

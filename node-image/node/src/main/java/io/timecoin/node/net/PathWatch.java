@@ -37,4 +37,8 @@ final class PathWatch {
         checkedNanos = now;
         return monitor.check(info.retransmits() + info.probes(), acknowledged);
     }
+
+    boolean isSuspect() {
+        return monitor.isSuspect();
+    }
 }

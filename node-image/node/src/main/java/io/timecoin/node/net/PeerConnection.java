@@ -252,7 +252,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             connections.remove(this);
         }
         queue.clear();
-        if (isPathDead) {
+        if (isPathDead || (unexpected && path.filter(PathWatch::isSuspect).isPresent())) {
             listener.pathLost(id);
         } else if (unexpected) {
             listener.connectionClosed(id, endReason);

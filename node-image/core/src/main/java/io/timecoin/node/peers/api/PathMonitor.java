@@ -21,6 +21,9 @@ public final class PathMonitor {
     /** A single retry may be lost by chance, and TCP may send the next one much later. */
     private static final int LOST_RETRIES = 2;
 
+    /** The first silent check may only have come between a probe and its answer. */
+    private static final int SUSPECT_CHECKS = 2;
+
     private int answeredRetries;
     private int silentChecks;
 
@@ -37,5 +40,13 @@ public final class PathMonitor {
             return false;
         }
         return ++silentChecks >= SILENT_CHECKS && retries - answeredRetries >= LOST_RETRIES;
+    }
+
+    /**
+     * Whether the path was silent at the last checks. A connection that ends now counts as a dead path too: the peer
+     * has probably given it up first, and may be unable to dial this node.
+     */
+    public boolean isSuspect() {
+        return silentChecks >= SUSPECT_CHECKS;
     }
 }

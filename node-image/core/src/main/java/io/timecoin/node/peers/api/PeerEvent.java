@@ -47,7 +47,7 @@ public sealed interface PeerEvent {
      */
     record ConnectionClosed(ConnectionId connection, String reason) implements PeerEvent {}
 
-    /** The transport closed a connection whose packets nobody acknowledges ({@link PathMonitor}). */
+    /** A connection was given up or reset while nobody acknowledged its packets ({@link PathMonitor}). */
     record PathLost(ConnectionId connection) implements PeerEvent {}
 
     /**

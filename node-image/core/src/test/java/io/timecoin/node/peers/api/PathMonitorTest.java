@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,5 +31,18 @@ class PathMonitorTest {
         }
 
         assertThat(verdicts.indexOf(true)).as(situation).isEqualTo(firstDead);
+    }
+
+    @Test
+    void aPathIsSuspectFromTheSecondSilentCheckUntilAnAnswer() {
+        PathMonitor monitor = new PathMonitor();
+        List<Boolean> suspect = new ArrayList<>();
+
+        for (boolean acknowledged : List.of(false, false, true)) {
+            assertThat(monitor.check(1, acknowledged)).isFalse();
+            suspect.add(monitor.isSuspect());
+        }
+
+        assertThat(suspect).containsExactly(false, true, false);
     }
 }
