@@ -2,6 +2,7 @@ package io.timecoin.timenet.output;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -12,6 +13,7 @@ import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,15 +21,41 @@ import java.util.Optional;
 
 /** Formats parts of a network's status as single lines of text. */
 public final class StatusLines {
+    /** The progress line does not mention a shorter wait for the next block. */
+    private static final Duration NOTABLE_WAIT = Duration.ofSeconds(10);
+
     private StatusLines() {}
 
     /** Formats the progress line, given how many of the masternodes have started. */
     public static String progress(long started, long masternodes, TimeNetworkStatus status) {
+        return progress(started, masternodes, status, "");
+    }
+
+    /** Formats the progress line with the wait for the next block, early in it, because a terminal cuts its end. */
+    public static String progress(
+            long started,
+            long masternodes,
+            TimeNetworkStatus status,
+            Duration blockInterval,
+            Instant now) {
+        String nextBlock =
+                Optional.ofNullable(status.chain())
+                        .map(ChainStatus::lastBlockTime)
+                        .map(head -> Duration.between(now, head.plus(blockInterval)))
+                        .filter(wait -> wait.compareTo(NOTABLE_WAIT) > 0)
+                        .map(wait -> Math.ceilDiv(wait.toSeconds(), 60))
+                        .map(minutes -> ", next block due in " + minutes + " min")
+                        .orElse("");
+        return progress(started, masternodes, status, nextBlock);
+    }
+
+    private static String progress(
+            long started, long masternodes, TimeNetworkStatus status, String nextBlock) {
         HealthSummary health = new HealthSummary(status);
         List<String> parts = new ArrayList<>();
         parts.add("nodes started " + started + "/" + masternodes);
         parts.add("handshakes " + connections(status));
-        parts.add("height " + health.height());
+        parts.add("height " + health.height() + nextBlock);
         health.rollout()
                 .filter(_ -> status.scaling() == null)
                 .map(RolloutStatus::summary)

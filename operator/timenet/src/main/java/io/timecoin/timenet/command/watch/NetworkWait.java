@@ -12,6 +12,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Aborts;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.timenet.output.CatchUpNotices;
 import io.timecoin.timenet.output.FirstStartNotice;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.output.StatusLines;
@@ -46,6 +47,7 @@ public final class NetworkWait {
     private final Progress progress;
     private final Set<String> eventsShown;
     private final IncidentTimer incidents = new IncidentTimer();
+    private final CatchUpNotices catchUp = new CatchUpNotices();
 
     /** Whether a wave event has been printed, but not yet the end of its rollout. */
     private boolean finalEventPending;
@@ -166,6 +168,9 @@ public final class NetworkWait {
                 throw CommandException.notFound(
                         "network %s is being deleted".formatted(network.name()));
             }
+            if (current) {
+                catchUp.poll(status, context.clock().instant()).ifPresent(progress::printLine);
+            }
             Optional<Outcome> outcome = condition.superseded(desired);
             if (outcome.isEmpty() && current) {
                 outcome =
@@ -194,7 +199,12 @@ public final class NetworkWait {
             if (current) {
                 showUsable(desired, status);
                 progress.show(
-                        StatusLines.progress(network.started(), network.masternodes(), status));
+                        StatusLines.progress(
+                                network.started(),
+                                network.masternodes(),
+                                status,
+                                desired.getSpec().chain().blockInterval().duration(),
+                                context.clock().instant()));
             }
             Thread.sleep(
                     pollInterval(
