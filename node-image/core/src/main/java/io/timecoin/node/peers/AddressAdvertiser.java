@@ -52,7 +52,7 @@ final class AddressAdvertiser {
         int limit = peer.hello.isEmpty() ? MAX_FOR_REFERENCE_NODE : WireLimits.PEERS;
         return withAdvertised(
                         Stream.concat(
-                                context.dialer().configuredAddresses().stream(),
+                                context.targets().workingConfigured(_ -> true).stream(),
                                 ofConnected(_ -> true).stream()))
                 .filter(address -> AddressScope.isReachableFrom(address, peer.remote))
                 .limit(limit)
@@ -75,7 +75,7 @@ final class AddressAdvertiser {
         return Stream.concat(
                         advertised.stream()
                                 .filter(node ->
-                                        node.id().filter(context.dialer()::isDown).isEmpty())
+                                        node.id().filter(context.targets()::isDown).isEmpty())
                                 .map(ConfiguredPeer::address),
                         known.filter(address ->
                                 advertised.isEmpty() || !address.host().endsWith(".svc")))

@@ -10,7 +10,6 @@ import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.peers.api.PeerTimer;
-import io.timecoin.node.peers.api.PeersSnapshot.MissingPeer;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -22,9 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides when to dial which address. The node with the lower id dials immediately and retries indefinitely; the other
@@ -42,7 +39,7 @@ final class Dialer {
     private final Predicate<NodeId> connected;
     private final PeerAddressBook book;
     private final Step<PeerEffect> out;
-    private final SortedMap<PeerAddress, DialTarget> targets = new TreeMap<>();
+    private final DialTargets targets;
     private final FlapDetector flaps = new FlapDetector();
     private final DialWindow window = new DialWindow();
     private Set<NodeId> members = Set.of();
@@ -54,7 +51,7 @@ final class Dialer {
     private boolean isWindowTimerArmed;
 
     /**
-     * Creates a dialer without targets.
+     * Creates a dialer that fills and maintains the targets.
      *
      * @param connected whether a node has an active connection
      * @param book addresses to try when too few peers are connected
@@ -63,12 +60,14 @@ final class Dialer {
             LocalNode local,
             PeerSettings settings,
             Predicate<NodeId> connected,
+            DialTargets targets,
             PeerAddressBook book,
             Step<PeerEffect> out) {
         this.local = local;
         this.grace = settings.directionGrace();
         this.schedule = new DialSchedule(local.id(), settings);
         this.connected = connected;
+        this.targets = targets;
         this.book = book;
         this.out = out;
     }
@@ -79,37 +78,36 @@ final class Dialer {
 
     /** Replaces the configured peer list, skipping entries that refer to this node. */
     void configure(Collection<ConfiguredPeer> peers) {
-        SortedMap<PeerAddress, DialTarget> before = new TreeMap<>(targets);
-        targets.values().removeIf(target -> target.configured);
+        SortedMap<PeerAddress, DialTarget> before = targets.removeConfigured();
         ownAddresses = peers.stream().filter(this::isSelf).map(ConfiguredPeer::address).toList();
         for (ConfiguredPeer peer : peers) {
             if (isSelf(peer)) {
                 continue;
             }
             DialTarget known = before.get(peer.address());
-            if (known != null && known.configured && known.peer.equals(peer)) {
-                targets.put(peer.address(), known);
+            if (known != null && known.peer.equals(peer)) {
+                targets.put(known);
             } else {
                 DialTarget target = new DialTarget(peer, true, schedule.rank(peer.address()));
-                targets.put(peer.address(), target);
+                targets.put(target);
                 scheduleRetry(target, false);
             }
         }
-        before.values().stream()
-                .filter(target -> target.configured && !targets.containsKey(target.address()))
-                .forEach(removed -> flaps.remove(removed.address()));
+        before.keySet().stream()
+                .filter(address -> !targets.contains(address))
+                .forEach(flaps::remove);
     }
 
     /** Queues the address when its dial timer fires. */
     void onDue(PeerAddress address) {
-        target(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
+        targets.find(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
     }
 
     /** Dials as many queued addresses as the window has room for; called at the end of each step. */
     void dialQueued() {
         if (hasQueue && window.hasRoom(out.now())) {
             Iterator<DialTarget> queue =
-                    targets.values().stream()
+                    targets.all()
                             .filter(target -> target.state == State.QUEUED)
                             .sorted(dialOrder())
                             .iterator();
@@ -157,7 +155,7 @@ final class Dialer {
     /** Whether dials are waiting for room in the window, on this node or probably on its peers. */
     boolean isBusy(Instant now) {
         return isCongested(now)
-                || targets.values().stream()
+                || targets.all()
                         .anyMatch(target -> target.state == State.QUEUED && target.unanswered == 0);
     }
 
@@ -189,7 +187,7 @@ final class Dialer {
      */
     boolean tryLearned(Predicate<PeerAddressBook.Entry> wanted) {
         boolean trying =
-                targets.values().stream()
+                targets.all()
                         .filter(target -> !target.configured && target.unanswered == 0)
                         .anyMatch(target -> target.state == State.DIALLING);
         if (trying) {
@@ -221,7 +219,7 @@ final class Dialer {
     }
 
     private boolean isWorthTrying(PeerAddressBook.Entry entry) {
-        return !targets.containsKey(entry.address())
+        return !targets.contains(entry.address())
                 && !ownAddresses.contains(entry.address())
                 && !local.listenAddress().equals(Optional.of(entry.address()))
                 && entry.id().filter(connected).isEmpty()
@@ -239,7 +237,7 @@ final class Dialer {
             // Only a voter needs this very peer, and so keeps dialling if it is unreachable.
             target.id = id.filter(members::contains);
         }
-        targets.put(address, target);
+        targets.put(target);
         return target;
     }
 
@@ -255,51 +253,43 @@ final class Dialer {
 
     private void onDialEnded(PeerAddress address, String reason, boolean unreachable) {
         window.onFailed(address);
-        target(address)
+        targets.find(address)
                 .filter(target -> target.state == State.DIALLING)
                 .ifPresent(target -> failed(target, reason, unreachable));
     }
 
     /** Called after {@link #onFailure} if the peer has given a reason. */
     void onRefusal(PeerReport.RefusedByPeer refusal) {
-        target(refusal.address()).ifPresent(target -> target.refusal = Optional.of(refusal));
-    }
-
-    /** Returns the reason of the first configured peer that refused its last dial. */
-    Optional<PeerReport.RefusedByPeer> refusal() {
-        return configuredTargets()
-                .filter(target -> target.isFailing)
-                .flatMap(target -> target.refusal.stream())
-                .findFirst();
+        targets.find(refusal.address()).ifPresent(target -> target.refusal = Optional.of(refusal));
     }
 
     /** Called when the dial reached this node itself. */
     void onSelf(PeerAddress address) {
         window.onFailed(address);
-        target(address).ifPresent(target -> target.state = State.SELF);
+        targets.find(address).ifPresent(target -> target.state = State.SELF);
     }
 
     /** Marks the peer's targets as connected after a handshake in either direction. */
     void onReady(Session session) {
         if (session.isOutbound()) {
-            target(session.remote)
+            targets.find(session.remote)
                     .ifPresent(target -> {
                         target.state = State.CONNECTED;
                         target.id = session.nodeId().or(() -> target.id);
                         target.lastReached = out.now();
                     });
         }
-        targetsOf(session)
+        targets.of(session)
                 .filter(DialTarget::isPending)
                 .forEach(target -> target.state = State.CONNECTED);
-        targetsOf(session)
+        targets.of(session)
                 .filter(target -> session.mayListenAt(target.address()))
                 .forEach(target -> target.isFailing = false);
     }
 
     /** Resets the failure count on the peer's first traffic, which shows that it accepted the connection too. */
     void onAlive(Session session) {
-        targetsOf(session)
+        targets.of(session)
                 .forEach(target -> {
                     target.failures = 0;
                     target.unanswered = 0;
@@ -308,16 +298,16 @@ final class Dialer {
 
     /** Called when a connection has lasted {@link FlapDetector#STABLE_AFTER}. */
     void onStable(Session session) {
-        targetsOf(session).forEach(target -> flaps.remove(target.address()));
+        targets.of(session).forEach(target -> flaps.remove(target.address()));
     }
 
     /** Called when a peer's last connection closes. Short-lived ones count as failed dials, even with traffic. */
     void onLost(Session session, CloseReason why, String reason) {
         boolean isDeadPath = why == CloseReason.DEAD_PATH;
-        if (isDeadPath && targetsOf(session).findAny().isEmpty()) {
+        if (isDeadPath && targets.of(session).findAny().isEmpty()) {
             addVoterThatDialledIn(session);
         }
-        for (DialTarget target : targetsOf(session).toList()) {
+        for (DialTarget target : targets.of(session).toList()) {
             if (target.state == State.CONNECTED) {
                 if (!isDeadPath) {
                     flaps.onLost(target.address(), session, reason, out.now());
@@ -333,77 +323,20 @@ final class Dialer {
     /** The other end may not have noticed the outage, and then sees an ordinary reset. */
     private void addVoterThatDialledIn(Session session) {
         session.announcedAddress()
-                .filter(address -> !targets.containsKey(address))
+                .filter(address -> !targets.contains(address))
                 .filter(_ -> members.contains(local.id()) && isMember(session.nodeId()))
                 .ifPresent(
                         address -> addLearned(address, session.nodeId()).state = State.CONNECTED);
     }
 
-    /** Whether the address is configured without an identity, so that a reference node may answer. */
-    boolean allowsReferenceNode(PeerAddress address) {
-        return isConfigured(address) && expected(address).isEmpty();
-    }
-
-    /** Returns the identity configured for the address. */
-    Optional<NodeId> expected(PeerAddress address) {
-        return target(address).flatMap(target -> target.peer.id());
-    }
-
-    boolean isConfigured(PeerAddress address) {
-        return target(address).filter(target -> target.configured).isPresent();
-    }
-
-    /** Whether the address did not work when it was last used. */
-    boolean isFailing(PeerAddress address) {
-        return target(address).filter(target -> target.isFailing).isPresent();
-    }
-
-    /** Whether the node is not connected, and its connection or a dial has failed. */
-    boolean isDown(NodeId node) {
-        return !connected.test(node)
-                && targets.values().stream()
-                        .anyMatch(target -> target.isFailing && target.belongsTo(node));
-    }
-
-    boolean hasConfigured() {
-        return targets.values().stream().anyMatch(target -> target.configured);
-    }
-
-    /** Returns the configured peer that a connection belongs to. */
-    Optional<ConfiguredPeer> configured(Session session) {
-        return targetsOf(session)
-                .filter(target -> target.configured)
-                .map(target -> target.peer)
-                .findFirst();
-    }
-
-    /** Returns the configured addresses that are not failing, sorted. */
-    List<PeerAddress> configuredAddresses() {
-        return configuredTargets()
-                .filter(target -> !target.isFailing)
-                .map(DialTarget::address)
-                .toList();
-    }
-
-    /** Returns those of them at which a node of this chain is expected or has been seen. */
+    /** Returns the working configured addresses at which a node of this chain is expected or has been seen. */
     List<PeerAddress> configuredOfChain() {
-        return configuredTargets()
-                .filter(target -> !target.isFailing)
-                .filter(target -> isMember(target.id) || book.servesChain(target.address()))
-                .map(DialTarget::address)
-                .toList();
+        return targets.workingConfigured(
+                target -> isMember(target.id) || book.servesChain(target.address()));
     }
 
     List<FlappingPeer> flapping(Instant now) {
         return flaps.flapping(now);
-    }
-
-    List<MissingPeer> missing() {
-        return configuredTargets()
-                .filter(target -> target.isPending() || target.state == State.DIALLING)
-                .filter(target -> target.id.filter(connected).isEmpty())
-                .map(target -> new MissingPeer(target.peer, target.failures, target.lastFailure))
-                .toList();
     }
 
     private void enqueue(DialTarget target) {
@@ -432,7 +365,7 @@ final class Dialer {
         }
         if (target.id.filter(connected).isPresent()) {
             target.state = State.CONNECTED;
-        } else if (unreachable && isBestAddressOfVoter(target)) {
+        } else if (unreachable && isMember(target.id) && targets.isBestAddress(target)) {
             target.unanswered++;
             waitFor(schedule.delayWhileUnreachable(target, members.size()), target);
         } else if (!target.configured) {
@@ -449,17 +382,6 @@ final class Dialer {
         }
     }
 
-    /** Whether this is the address at which a voter was reached last or, if it never was, its configured one. */
-    private boolean isBestAddressOfVoter(DialTarget target) {
-        return isMember(target.id)
-                && targets.values().stream()
-                        .filter(other -> other.id.equals(target.id))
-                        .max(
-                                Comparator.comparing((DialTarget other) -> other.lastReached)
-                                        .thenComparing(other -> other.configured))
-                        .equals(Optional.of(target));
-    }
-
     /** Returns the extra delay for a flapping peer. Voters are exempt, because the quorum may depend on them. */
     private Duration penalty(PeerAddress address, Optional<NodeId> peer) {
         return isMember(peer) ? Duration.ZERO : flaps.penalty(address, out.now());
@@ -469,25 +391,8 @@ final class Dialer {
         return peer.filter(members::contains).isPresent();
     }
 
-    private Stream<DialTarget> configuredTargets() {
-        return targets.values().stream().filter(target -> target.configured);
-    }
-
-    private Stream<DialTarget> targetsOf(Session session) {
-        Predicate<DialTarget> dialled =
-                target -> session.isOutbound() && target.address().equals(session.remote);
-        Optional<NodeId> node = session.nodeId();
-        return targets.values().stream()
-                .filter(target ->
-                        dialled.test(target) || node.filter(target::belongsTo).isPresent());
-    }
-
     private boolean isSelf(ConfiguredPeer peer) {
         return peer.id().equals(Optional.of(local.id()))
                 || local.listenAddress().equals(Optional.of(peer.address()));
-    }
-
-    private Optional<DialTarget> target(PeerAddress address) {
-        return Optional.ofNullable(targets.get(address));
     }
 }

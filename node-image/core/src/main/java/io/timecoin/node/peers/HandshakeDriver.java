@@ -35,6 +35,7 @@ final class HandshakeDriver {
     private final HandshakeRules rules;
     private final Sessions sessions;
     private final InboundPolicy inbound;
+    private final DialTargets targets;
     private final Dialer dialer;
     private final PeerDiscovery search;
     private final PeerAddressBook book;
@@ -47,6 +48,7 @@ final class HandshakeDriver {
         this.rules = rules;
         this.sessions = context.sessions();
         this.inbound = context.inbound();
+        this.targets = context.targets();
         this.dialer = context.dialer();
         this.search = context.search();
         this.book = context.book();
@@ -201,7 +203,7 @@ final class HandshakeDriver {
     }
 
     private void onAnswer(Session session, Ack ack, Instant now) {
-        Optional<NodeId> expected = dialer.expected(session.remote);
+        Optional<NodeId> expected = targets.expected(session.remote);
         switch (rules.checkAnswer(ack, session.nonce, session.link, expected)) {
             case Accepted(NodeHello hello) -> {
                 session.onHello(hello);
@@ -252,12 +254,12 @@ final class HandshakeDriver {
         return session.phase == Phase.AWAITING_ACK
                 && session.link instanceof LinkState.Plain
                 && settings.encryption() != Encryption.REQUIRED
-                && dialer.allowsReferenceNode(session.remote);
+                && targets.allowsReferenceNode(session.remote);
     }
 
     /** Rejects a peer at a learned address if it is already connected or not needed. */
     private Optional<Refused> checkLearnedPeer(Session session, NodeHello peer, Instant now) {
-        if (dialer.isConfigured(session.remote)) {
+        if (targets.isConfigured(session.remote)) {
             return Optional.empty();
         }
         boolean isConnected =

@@ -13,6 +13,7 @@ record PeerContext(
         InboundPolicy inbound,
         PeerAddressBook book,
         KnownPeers known,
+        DialTargets targets,
         Dialer dialer,
         PeerDiscovery search,
         PeerCounts counts,
@@ -22,7 +23,8 @@ record PeerContext(
         Step<PeerEffect> out = new Step<>();
         Sessions sessions = new Sessions();
         PeerAddressBook book = new PeerAddressBook(settings.candidates().maxKnown());
-        Dialer dialer = new Dialer(local, settings, sessions::connected, book, out);
+        DialTargets targets = new DialTargets(sessions::connected);
+        Dialer dialer = new Dialer(local, settings, sessions::connected, targets, book, out);
         return new PeerContext(
                 settings,
                 local,
@@ -30,6 +32,7 @@ record PeerContext(
                 new InboundPolicy(settings, out),
                 book,
                 new KnownPeers(out),
+                targets,
                 dialer,
                 new PeerDiscovery(local, settings, sessions, dialer, out),
                 new PeerCounts(),

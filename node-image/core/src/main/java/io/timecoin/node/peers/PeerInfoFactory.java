@@ -14,17 +14,17 @@ final class PeerInfoFactory {
     /** Names and versions appear in logs and metrics, so values that do not match are omitted. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._+-]{1,64}");
 
-    private final Dialer dialer;
+    private final DialTargets targets;
 
-    PeerInfoFactory(Dialer dialer) {
-        this.dialer = dialer;
+    PeerInfoFactory(DialTargets targets) {
+        this.targets = targets;
     }
 
     PeerInfo describe(Session session) {
         Optional<NodeHello> hello = session.hello;
         return new PeerInfo(
                 hello.map(NodeHello::publicKey),
-                dialer.configured(session)
+                targets.configured(session)
                         .map(ConfiguredPeer::name)
                         .filter(name -> !name.isEmpty())
                         .or(() -> hello.map(NodeHello::name).filter(PeerInfoFactory::isPlain))
@@ -41,9 +41,9 @@ final class PeerInfoFactory {
         if (session.isOutbound()) {
             return Optional.of(session.remote);
         }
-        return dialer.configured(session)
+        return targets.configured(session)
                 .map(ConfiguredPeer::address)
-                .filter(address -> !dialer.isFailing(address))
+                .filter(address -> !targets.isFailing(address))
                 .or(session::announcedAddress);
     }
 

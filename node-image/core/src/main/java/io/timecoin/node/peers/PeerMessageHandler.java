@@ -106,7 +106,7 @@ final class PeerMessageHandler {
         peers.stream()
                 .limit(MAX_ACCEPTED_ADDRESSES)
                 .flatMap(text -> PeerInfoFactory.parse(text).stream())
-                .filter(address -> !context.dialer().isConfigured(address))
+                .filter(address -> !context.targets().isConfigured(address))
                 .forEach(context.book()::onGossiped);
         context.search().onAddressesLearned();
     }

@@ -139,12 +139,12 @@ public final class PeerTable {
 
     /** Whether the peer is in the configured peer list. */
     public boolean isConfigured(ConnectionId connection) {
-        return sessions.find(connection).flatMap(context.dialer()::configured).isPresent();
+        return sessions.find(connection).flatMap(context.targets()::configured).isPresent();
     }
 
     /** Whether any peer is configured. */
     public boolean hasConfiguredPeers() {
-        return context.dialer().hasConfigured();
+        return context.targets().hasConfigured();
     }
 
     /** Returns the status of a ready connection. */
@@ -202,14 +202,14 @@ public final class PeerTable {
 
     /** Returns why a configured peer refuses this node, if one says so. */
     public Optional<PeerReport.RefusedByPeer> refusal() {
-        return context.dialer().refusal();
+        return context.targets().refusal();
     }
 
     /** Returns the peer state for {@code /status} and metrics. */
     public PeersSnapshot snapshot() {
         return new PeersSnapshot(
                 sessions.readyByNodeId().map(Session::status).toList(),
-                context.dialer().missing(),
+                context.targets().missing(),
                 context.counts().counters(),
                 context.book().size());
     }

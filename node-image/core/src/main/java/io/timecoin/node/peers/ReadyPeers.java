@@ -32,7 +32,7 @@ final class ReadyPeers {
         this.context = context;
         this.sessions = context.sessions();
         this.out = context.out();
-        this.names = new PeerInfoFactory(context.dialer());
+        this.names = new PeerInfoFactory(context.targets());
         this.pings =
                 new Cadence(context.local().startMillis(), context.settings().pings().interval());
     }
