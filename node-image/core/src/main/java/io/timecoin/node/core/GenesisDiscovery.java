@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 public final class GenesisDiscovery implements StateMachine {
     private final Step<NodeEffect> step = new Step<>();
-    private final PeerEffectHandler performer =
+    private final PeerEffectHandler peerEffects =
             new PeerEffectHandler(step, this::ready, (_, _) -> {}, this::received);
     private final PeerTable peers;
     private final Hash wanted;
@@ -48,9 +48,9 @@ public final class GenesisDiscovery implements StateMachine {
     public List<NodeEffect> step(NodeEvent event, Instant now) {
         step.begin(now);
         switch (event) {
-            case NodeEvent.Peers(var peerEvent) -> performer.perform(peers.step(peerEvent, now));
+            case NodeEvent.Peers(var peerEvent) -> peerEffects.perform(peers.step(peerEvent, now));
             case NodeEvent.TimerFired(NodeTimer.Peers(var timer)) ->
-                    performer.perform(peers.step(new PeerEvent.TimerFired(timer), now));
+                    peerEffects.perform(peers.step(new PeerEvent.TimerFired(timer), now));
             // Without a chain, only connection events matter.
             case NodeEvent.TimerFired _,
                     NodeEvent.Started _,
@@ -83,7 +83,7 @@ public final class GenesisDiscovery implements StateMachine {
     }
 
     private void ready(ConnectionId connection, PeerInfo peer) {
-        performer.setMessageLimit(connection, peer, WireLimits.LINE_BYTES);
+        peerEffects.setMessageLimit(connection, peer, WireLimits.LINE_BYTES);
         if (peer.hasCapability(Capability.GENESIS)) {
             step.add(new NodeAction.Send(connection, new GetGenesis()));
         }

@@ -39,7 +39,7 @@ import java.util.Optional;
 record MessageRouter(
         LocalChain chain,
         PeerTable peers,
-        PeerEffectHandler performer,
+        PeerEffectHandler peerEffects,
         BlockMessageRouter chainMessages,
         ConsensusDriver driver,
         FinalityDriver finality,
@@ -85,7 +85,7 @@ record MessageRouter(
 
     private void receivedNotice(ConnectionId from, MemberNotice notice) {
         if (notices.received(from, notice)) {
-            performer.perform(
+            peerEffects.perform(
                     peers.step(
                             new PeerEvent.Announced(
                                     from, NodeId.of(notice.author()), notice.address()),

@@ -63,7 +63,7 @@ import java.util.Optional;
  */
 public final class NodeCore implements StateMachine {
     private final Step<NodeEffect> step = new Step<>();
-    private final PeerEffectHandler performer =
+    private final PeerEffectHandler peerEffects =
             new PeerEffectHandler(step, this::peerReady, this::peerDisconnected, this::received);
 
     private final LocalChain chain;
@@ -161,7 +161,7 @@ public final class NodeCore implements StateMachine {
                         activity,
                         this::stepPeers,
                         step);
-        voters = new VoterConnections(own, chain, peers, performer, sync, presence, activity);
+        voters = new VoterConnections(own, chain, peers, peerEffects, sync, presence, activity);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
         ReadinessCheck readiness =
                 new ReadinessCheck(own, chain, peers, presence, driver, sync, finality);
@@ -189,7 +189,7 @@ public final class NodeCore implements StateMachine {
                 new MessageRouter(
                         chain,
                         peers,
-                        performer,
+                        peerEffects,
                         chainMessages,
                         driver,
                         finality,
@@ -401,7 +401,7 @@ public final class NodeCore implements StateMachine {
     }
 
     private void stepPeers(PeerEvent event) {
-        performer.perform(peers.step(event, step.now()));
+        peerEffects.perform(peers.step(event, step.now()));
     }
 
     private void peerReady(ConnectionId connection, PeerInfo peer) {

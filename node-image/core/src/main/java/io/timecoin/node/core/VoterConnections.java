@@ -23,7 +23,7 @@ final class VoterConnections {
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
-    private final PeerEffectHandler performer;
+    private final PeerEffectHandler peerEffects;
     private final SyncDriver sync;
     private final PresenceTracker presence;
     private final VoterActivity activity;
@@ -33,14 +33,14 @@ final class VoterConnections {
             PublicKey own,
             LocalChain chain,
             PeerTable peers,
-            PeerEffectHandler performer,
+            PeerEffectHandler peerEffects,
             SyncDriver sync,
             PresenceTracker presence,
             VoterActivity activity) {
         this.own = own;
         this.chain = chain;
         this.peers = peers;
-        this.performer = performer;
+        this.peerEffects = peerEffects;
         this.sync = sync;
         this.presence = presence;
         this.activity = activity;
@@ -60,7 +60,7 @@ final class VoterConnections {
         applied = members;
         SortedSet<NodeId> nodes = new TreeSet<>();
         members.members().forEach(member -> nodes.add(member.nodeId()));
-        performer.perform(peers.step(new PeerEvent.MembersChanged(nodes), now));
+        peerEffects.perform(peers.step(new PeerEvent.MembersChanged(nodes), now));
         sync.membersChanged(members, nodes);
 
         presence.armTimer();
@@ -78,7 +78,7 @@ final class VoterConnections {
                 peers.isConfigured(connection)
                         || (peer.direction() == Direction.OUTBOUND && !chain.isVoter(own));
         boolean servesBlocks = isVoter(peer) || (isChosen && !peer.isReference());
-        performer.setMessageLimit(
+        peerEffects.setMessageLimit(
                 connection,
                 peer,
                 servesBlocks ? WireLimits.LINE_BYTES : WireLimits.UNTRUSTED_LINE_BYTES);

@@ -43,7 +43,7 @@ final class AddressAdvertiser {
                 .filter(address -> AddressScope.isReachableFrom(address, from.remote))
                 .ifPresent(address -> {
                     context.book().onAnnounced(address, member);
-                    context.search().onAddressesLearned();
+                    context.discovery().onAddressesLearned();
                 });
     }
 

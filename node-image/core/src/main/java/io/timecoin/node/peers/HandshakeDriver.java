@@ -26,7 +26,27 @@ import io.timecoin.node.wire.NodeHello;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Drives a connection's handshake, from the open socket to an authenticated peer. */
+/**
+ * Drives a connection's handshake, from the open socket to an authenticated peer. Its state is the {@link Phase}:
+ *
+ * <pre>
+ * Role      Phase               Receives            Sends            Next phase
+ * dialer    (connected)                             Handshake        AWAITING_ACK
+ *           AWAITING_ACK        signed Ack          signed Ack       READY
+ *           AWAITING_ACK        Ack "Encrypt"       Handshake (TLS)  AWAITING_ACK
+ *           AWAITING_ACK        bare Ack (*)                         READY
+ * acceptor  (accepted)                                               AWAITING_HANDSHAKE
+ *           AWAITING_HANDSHAKE  Handshake           signed Ack       AWAITING_PROOF
+ *           AWAITING_HANDSHAKE  offer to encrypt    Ack "Encrypt"    AWAITING_HANDSHAKE
+ *           AWAITING_HANDSHAKE  bare Handshake (*)  bare Ack         READY
+ *           AWAITING_PROOF      signed Ack                           READY
+ * </pre>
+ *
+ * <p>"Encrypt" takes the {@link LinkState} from {@code Plain} through {@code Securing} to {@code Encrypted}. Any other
+ * message, a failed check or the timeout closes the connection. {@link ReadyPeers} takes over at {@code READY}.
+ *
+ * <p>(*) From a reference node. Where one is expected, a dialer also ignores early messages, and is ready at the timeout.
+ */
 final class HandshakeDriver {
     /** Maximum restarts of the timeout while other handshakes are slow too; the reply is probably queued. */
     private static final int MAX_EXTENSIONS = 3;
@@ -37,7 +57,7 @@ final class HandshakeDriver {
     private final InboundPolicy inbound;
     private final DialTargets targets;
     private final Dialer dialer;
-    private final PeerDiscovery search;
+    private final PeerDiscovery discovery;
     private final PeerAddressBook book;
     private final PeerCounts counts;
     private final Step<PeerEffect> out;
@@ -50,7 +70,7 @@ final class HandshakeDriver {
         this.inbound = context.inbound();
         this.targets = context.targets();
         this.dialer = context.dialer();
-        this.search = context.search();
+        this.discovery = context.discovery();
         this.book = context.book();
         this.counts = context.counts();
         this.out = context.out();
@@ -266,7 +286,7 @@ final class HandshakeDriver {
                 sessions.current(peer.id())
                         .filter(current -> current.startMillis() >= session.startMillis())
                         .isPresent();
-        if (!isConnected && search.isWanted(peer.id())) {
+        if (!isConnected && discovery.isWanted(peer.id())) {
             return Optional.empty();
         }
         book.onContact(session.remote, Optional.of(peer.id()), now);

@@ -15,7 +15,7 @@ record PeerContext(
         KnownPeers known,
         DialTargets targets,
         Dialer dialer,
-        PeerDiscovery search,
+        PeerDiscovery discovery,
         PeerCounts counts,
         DuplicateKeyReports duplicateKeys,
         Step<PeerEffect> out) {

@@ -108,7 +108,7 @@ final class PeerMessageHandler {
                 .flatMap(text -> PeerInfoFactory.parse(text).stream())
                 .filter(address -> !context.targets().isConfigured(address))
                 .forEach(context.book()::onGossiped);
-        context.search().onAddressesLearned();
+        context.discovery().onAddressesLearned();
     }
 
     private PeersResponse addressesFor(Session peer) {

@@ -64,7 +64,7 @@ public final class PeerTable {
         this.messages = new PeerMessageHandler(context, readyPeers, addresses);
         context.inbound().setMembers(members);
         context.dialer().setMembers(members);
-        context.search().setMembers(members);
+        context.discovery().setMembers(members);
         context.known().setMembers(members);
     }
 
@@ -95,7 +95,7 @@ public final class PeerTable {
             case PeerEvent.TimerFired(PeerTimer timer) -> onTimer(timer, now);
             case PeerEvent.PeersConfigured(List<ConfiguredPeer> peers) -> {
                 context.dialer().configure(peers);
-                context.search().begin();
+                context.discovery().begin();
             }
             case PeerEvent.AddressesLoaded(List<KnownPeer> saved) ->
                     context.known().restore(saved, context.book());
@@ -109,7 +109,7 @@ public final class PeerTable {
             case PeerEvent.MembersChanged changed -> {
                 context.inbound().setMembers(changed.members());
                 context.dialer().setMembers(changed.members());
-                context.search().membersChanged(changed.members());
+                context.discovery().membersChanged(changed.members());
                 context.known().setMembers(changed.members());
                 readyPeers.onMembersChanged();
             }
@@ -256,7 +256,7 @@ public final class PeerTable {
                     sessions.find(id).ifPresent(readyPeers::onRetirementDeadline);
             case PeerTimer.DialDue(PeerAddress address) -> context.dialer().onDue(address);
             case PeerTimer.DialWindowDue() -> context.dialer().onWindowDue();
-            case PeerTimer.CandidatesDue() -> context.search().onDue();
+            case PeerTimer.CandidatesDue() -> context.discovery().onDue();
         }
     }
 }

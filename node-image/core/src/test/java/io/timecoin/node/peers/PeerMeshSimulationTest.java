@@ -211,8 +211,8 @@ class PeerMeshSimulationTest {
     }
 
     private static boolean lowerDialled(SimulatedLink link) {
-        NodeId dialler = NodeId.of(link.diallingNode().signer.publicKey());
-        return dialler.compareTo(NodeId.of(link.acceptingNode().signer.publicKey())) < 0;
+        NodeId dialer = NodeId.of(link.diallingNode().signer.publicKey());
+        return dialer.compareTo(NodeId.of(link.acceptingNode().signer.publicKey())) < 0;
     }
 
     private static boolean oddPair(SimulatedNode one, SimulatedNode other) {

@@ -31,13 +31,13 @@ final class SimulatedLink {
     }
 
     private final PeerSimulation simulation;
-    private final End dialler;
+    private final End dialer;
     private final End acceptor;
     private boolean silent;
 
     SimulatedLink(PeerSimulation simulation, SimulatedNode from, int life, SimulatedNode to) {
         this.simulation = simulation;
-        this.dialler = new End(this, from, life);
+        this.dialer = new End(this, from, life);
         this.acceptor = new End(this, to, to.life());
     }
 
@@ -46,8 +46,8 @@ final class SimulatedLink {
         acceptor.node.opened(
                 acceptor,
                 Direction.INBOUND,
-                new PeerAddress(dialler.node.address.host(), ephemeralPort));
-        deliver(dialler, () -> dialler.node.opened(dialler, Direction.OUTBOUND, dialled));
+                new PeerAddress(dialer.node.address.host(), ephemeralPort));
+        deliver(dialer, () -> dialer.node.opened(dialer, Direction.OUTBOUND, dialled));
     }
 
     void send(End from, Message message) {
@@ -66,7 +66,7 @@ final class SimulatedLink {
         from.encrypts = true;
         End to = other(from);
         if (to.encrypts) {
-            Bytes binding = Sha256.hash(Bytes.utf8(dialler.id + " " + acceptor.id)).bytes();
+            Bytes binding = Sha256.hash(Bytes.utf8(dialer.id + " " + acceptor.id)).bytes();
             for (End end : List.of(from, to)) {
                 deliver(
                         end,
@@ -89,7 +89,7 @@ final class SimulatedLink {
 
     /** Resets the connection; each side notices after a random delay. */
     void cut() {
-        for (End end : List.of(dialler, acceptor)) {
+        for (End end : List.of(dialer, acceptor)) {
             simulation.clock.after(
                     simulation.randomUpTo(Duration.ofSeconds(1)),
                     () -> end.node.closed(end, "reset"));
@@ -102,7 +102,7 @@ final class SimulatedLink {
     }
 
     SimulatedNode diallingNode() {
-        return dialler.node;
+        return dialer.node;
     }
 
     SimulatedNode acceptingNode() {
@@ -110,11 +110,11 @@ final class SimulatedLink {
     }
 
     boolean isReadyOnBothSides() {
-        return dialler.node.isReady(dialler) && acceptor.node.isReady(acceptor);
+        return dialer.node.isReady(dialer) && acceptor.node.isReady(acceptor);
     }
 
     private End other(End end) {
-        return end == dialler ? acceptor : dialler;
+        return end == dialer ? acceptor : dialer;
     }
 
     private void deliver(End to, Runnable arrival) {

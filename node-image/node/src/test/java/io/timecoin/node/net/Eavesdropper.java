@@ -32,10 +32,10 @@ final class Eavesdropper implements AutoCloseable {
     }
 
     private void relay(PeerAddress target) {
-        try (Socket dialler = server.accept();
+        try (Socket dialer = server.accept();
                 Socket acceptor = new Socket(target.host(), target.port())) {
-            Thread back = Thread.ofVirtual().start(() -> copy(acceptor, dialler));
-            copy(dialler, acceptor);
+            Thread back = Thread.ofVirtual().start(() -> copy(acceptor, dialer));
+            copy(dialer, acceptor);
             back.join();
         } catch (IOException | InterruptedException ended) {
             // The test is over.

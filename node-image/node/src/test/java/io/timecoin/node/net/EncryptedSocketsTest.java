@@ -116,10 +116,10 @@ class EncryptedSocketsTest {
         TableNode acceptor = node(higher(), Encryption.PREFERRED);
         Eavesdropper between = new Eavesdropper(acceptor.asPeer().address());
         open.add(between);
-        TableNode dialler = node(lower(), Encryption.PREFERRED);
+        TableNode dialer = node(lower(), Encryption.PREFERRED);
 
-        dialler.configure(List.of(through(between.address(), acceptor)));
-        dialler.await(isComplete(1));
+        dialer.configure(List.of(through(between.address(), acceptor)));
+        dialer.await(isComplete(1));
 
         assertThat(between.overheard()).contains("Handshake", "Encrypt");
         assertThat(between.overheard()).doesNotContain("signature", "Ping", "Pong", "GetPeers");
@@ -130,14 +130,14 @@ class EncryptedSocketsTest {
         TableNode acceptor = node(higher(), Encryption.PREFERRED);
         ManInTheMiddle between = new ManInTheMiddle(acceptor.asPeer().address());
         open.add(between);
-        TableNode dialler = node(lower(), Encryption.PREFERRED);
+        TableNode dialer = node(lower(), Encryption.PREFERRED);
 
-        dialler.configure(List.of(through(between.address(), acceptor)));
+        dialer.configure(List.of(through(between.address(), acceptor)));
 
-        dialler.await(
+        dialer.await(
                 snapshot -> snapshot.counters().closed().containsKey(CloseReason.BAD_SIGNATURE));
         assertThat(between.relayed()).as("it did read the handshake").contains("Handshake", "Ack");
-        assertThat(dialler.snapshot().peers()).isEmpty();
+        assertThat(dialer.snapshot().peers()).isEmpty();
         assertThat(acceptor.snapshot().peers()).isEmpty();
     }
 
@@ -177,29 +177,29 @@ class EncryptedSocketsTest {
         EncryptedPair pair = encryptedPair();
         Message full = new PeersResponse(Collections.nCopies(1_000, "h".repeat(200)));
 
-        pair.dialler().send(full);
+        pair.dialer().send(full);
         pair.acceptor().send(full);
 
         assertThat(pair.acceptor().heard().nextMessage()).isEqualTo(full);
-        assertThat(pair.dialler().heard().nextMessage()).isEqualTo(full);
+        assertThat(pair.dialer().heard().nextMessage()).isEqualTo(full);
     }
 
     @Test
     void aShortMessageAllocatesLessThanATlsRecord() throws Exception {
         EncryptedPair pair = encryptedPair();
         int messages = 200;
-        long before = pair.dialler().allocatedBytes();
+        long before = pair.dialer().allocatedBytes();
 
         for (int i = 0; i < messages; i++) {
-            pair.dialler().send(READY);
+            pair.dialer().send(READY);
             assertThat(pair.acceptor().heard().nextMessage()).isEqualTo(READY);
         }
 
-        assertThat((pair.dialler().allocatedBytes() - before) / messages)
+        assertThat((pair.dialer().allocatedBytes() - before) / messages)
                 .isLessThan(TLS_RECORD_BYTES);
     }
 
-    private record EncryptedPair(Endpoint dialler, Endpoint acceptor) {}
+    private record EncryptedPair(Endpoint dialer, Endpoint acceptor) {}
 
     private record Endpoint(PeerNetwork network, ConnectionId connection, RecordingListener heard) {
         void send(Message message) {

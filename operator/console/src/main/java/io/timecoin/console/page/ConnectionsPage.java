@@ -98,11 +98,11 @@ final class ConnectionsPage {
                             oneReports ? one.name() : other.name(),
                             oneReports ? other.name() : one.name());
         }
-        String dialler =
+        String dialer =
                 ids.getOrDefault(one.name(), "").compareTo(ids.getOrDefault(other.name(), "")) < 0
                         ? one.name()
                         : other.name();
         return "both are running; %s dials, so check its log for the connection error"
-                .formatted(dialler);
+                .formatted(dialer);
     }
 }

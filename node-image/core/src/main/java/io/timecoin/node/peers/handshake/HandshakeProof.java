@@ -14,13 +14,13 @@ import java.util.Optional;
  * binding, which differs between the two sessions of a man in the middle. All parts but the first have a fixed length.
  */
 record HandshakeProof(
-        NodeHello dialler, NodeHello acceptor, Hash genesis, Optional<Bytes> binding) {
+        NodeHello dialer, NodeHello acceptor, Hash genesis, Optional<Bytes> binding) {
     private static final Bytes DOMAIN = Bytes.utf8("TIMECOIN_HANDSHAKE:");
-    private static final Bytes DIALLER = Bytes.of((byte) 'D');
+    private static final Bytes DIALER = Bytes.of((byte) 'D');
     private static final Bytes ACCEPTOR = Bytes.of((byte) 'A');
 
-    Bytes ofDialler() {
-        return signedBytes(DIALLER);
+    Bytes ofDialer() {
+        return signedBytes(DIALER);
     }
 
     Bytes ofAcceptor() {
@@ -31,9 +31,9 @@ record HandshakeProof(
         return Sha256.hash(
                         DOMAIN,
                         role,
-                        dialler.nonce(),
+                        dialer.nonce(),
                         acceptor.nonce(),
-                        dialler.id().bytes(),
+                        dialer.id().bytes(),
                         acceptor.id().bytes(),
                         genesis.bytes(),
                         binding.orElse(Bytes.EMPTY))

@@ -106,9 +106,9 @@ public final class HandshakeRules {
     }
 
     /** Builds the acceptor's signed reply to an extended handshake. */
-    public Ack answer(Bytes nonce, NodeHello dialler, LinkState link) {
+    public Ack answer(Bytes nonce, NodeHello dialer, LinkState link) {
         NodeHello own = local.hello(nonce, address.get());
-        Bytes proof = proofOf(dialler, own, link).ofAcceptor();
+        Bytes proof = proofOf(dialer, own, link).ofAcceptor();
         return new Ack(ACKNOWLEDGED, Optional.of(own), Optional.of(local.signer().sign(proof)));
     }
 
@@ -157,18 +157,18 @@ public final class HandshakeRules {
 
     /** Builds the dialer's proof, which completes the handshake. */
     public Ack proof(Bytes nonce, NodeHello acceptor, LinkState link) {
-        Bytes proof = proofOf(local.hello(nonce, address.get()), acceptor, link).ofDialler();
+        Bytes proof = proofOf(local.hello(nonce, address.get()), acceptor, link).ofDialer();
         return new Ack(ACKNOWLEDGED, Optional.empty(), Optional.of(local.signer().sign(proof)));
     }
 
     /** Checks the dialer's proof on the acceptor's side and returns the rejection, if any. */
-    public Optional<Refused> checkProof(Ack ack, NodeHello dialler, Bytes nonce, LinkState link) {
-        Bytes proof = proofOf(dialler, local.hello(nonce, address.get()), link).ofDialler();
-        return checkSignature(ack, dialler, proof);
+    public Optional<Refused> checkProof(Ack ack, NodeHello dialer, Bytes nonce, LinkState link) {
+        Bytes proof = proofOf(dialer, local.hello(nonce, address.get()), link).ofDialer();
+        return checkSignature(ack, dialer, proof);
     }
 
-    private HandshakeProof proofOf(NodeHello dialler, NodeHello acceptor, LinkState link) {
-        return new HandshakeProof(dialler, acceptor, local.genesis(), link.proofBinding());
+    private HandshakeProof proofOf(NodeHello dialer, NodeHello acceptor, LinkState link) {
+        return new HandshakeProof(dialer, acceptor, local.genesis(), link.proofBinding());
     }
 
     private Optional<Refused> checkSignature(Ack ack, NodeHello peer, Bytes proof) {

@@ -25,38 +25,38 @@ class EncryptionTest {
 
     /** Two peer tables joined by one connection. */
     private final class Pair {
-        final RunningTable dialler;
+        final RunningTable dialer;
         final RunningTable acceptor;
         final ConnectionId out;
         final ConnectionId in;
-        private int fromDialler;
+        private int fromDialer;
         private int fromAcceptor;
 
-        Pair(Encryption ofDialler, Encryption ofAcceptor) {
-            dialler = table(actors.lowest, ofDialler);
+        Pair(Encryption ofDialer, Encryption ofAcceptor) {
+            dialer = table(actors.lowest, ofDialer);
             acceptor = table(actors.highest, ofAcceptor);
-            dialler.configure(Actors.configured(actors.highest));
-            out = dialler.connected(Actors.address(actors.highest));
+            dialer.configure(Actors.configured(actors.highest));
+            out = dialer.connected(Actors.address(actors.highest));
             in = acceptor.accept("10.0.0.1:50000");
         }
 
         /** Delivers messages until neither side sends more. */
         void talk() {
-            while (fromDialler < dialler.sent(out).size()
+            while (fromDialer < dialer.sent(out).size()
                     || fromAcceptor < acceptor.sent(in).size()) {
-                if (fromDialler < dialler.sent(out).size()) {
-                    acceptor.receive(in, dialler.sent(out).get(fromDialler++));
+                if (fromDialer < dialer.sent(out).size()) {
+                    acceptor.receive(in, dialer.sent(out).get(fromDialer++));
                 } else {
-                    dialler.receive(out, acceptor.sent(in).get(fromAcceptor++));
+                    dialer.receive(out, acceptor.sent(in).get(fromAcceptor++));
                 }
             }
         }
 
         /** Delivers the acceptor's last plaintext line, and encrypts both ends. */
-        void encrypt(Bytes asDiallerSees, Bytes asAcceptorSees) {
-            dialler.receive(out, lastInTheClear());
+        void encrypt(Bytes asDialerSees, Bytes asAcceptorSees) {
+            dialer.receive(out, lastInTheClear());
             acceptor.encrypted(in, asAcceptorSees);
-            dialler.encrypted(out, asDiallerSees);
+            dialer.encrypted(out, asDialerSees);
         }
 
         Message lastInTheClear() {
@@ -76,15 +76,15 @@ class EncryptionTest {
         "REQUIRED, PREFERRED",
         "REQUIRED, REQUIRED"
     })
-    void twoThatOfferItEncryptAndThenShakeHands(Encryption ofDialler, Encryption ofAcceptor) {
-        Pair pair = new Pair(ofDialler, ofAcceptor);
+    void twoThatOfferItEncryptAndThenShakeHands(Encryption ofDialer, Encryption ofAcceptor) {
+        Pair pair = new Pair(ofDialer, ofAcceptor);
 
         pair.talk();
         assertThat(pair.acceptor.ready()).isEmpty();
         pair.encrypt(BINDING, BINDING);
         pair.talk();
 
-        assertThat(pair.dialler.peer(pair.out).orElseThrow().encrypted()).isTrue();
+        assertThat(pair.dialer.peer(pair.out).orElseThrow().encrypted()).isTrue();
         assertThat(pair.acceptor.peer(pair.in).orElseThrow().encrypted()).isTrue();
         assertThat(pair.acceptor.counters().failed()).isZero();
         assertThat(pair.acceptor.counters().completed()).isEqualTo(1);
@@ -92,12 +92,12 @@ class EncryptionTest {
 
     @ParameterizedTest
     @CsvSource({"OFF, PREFERRED", "PREFERRED, OFF", "OFF, OFF"})
-    void whereOneDoesNotOfferItBothTalkInTheClear(Encryption ofDialler, Encryption ofAcceptor) {
-        Pair pair = new Pair(ofDialler, ofAcceptor);
+    void whereOneDoesNotOfferItBothTalkInTheClear(Encryption ofDialer, Encryption ofAcceptor) {
+        Pair pair = new Pair(ofDialer, ofAcceptor);
 
         pair.talk();
 
-        assertThat(pair.dialler.peer(pair.out).orElseThrow().encrypted()).isFalse();
+        assertThat(pair.dialer.peer(pair.out).orElseThrow().encrypted()).isFalse();
         assertThat(pair.acceptor.peer(pair.in).orElseThrow().encrypted()).isFalse();
     }
 
@@ -117,13 +117,13 @@ class EncryptionTest {
     }
 
     @Test
-    void aDiallerThatRequiresItTakesNoAnswerInTheClear() {
+    void aDialerThatRequiresItTakesNoAnswerInTheClear() {
         Pair pair = new Pair(Encryption.REQUIRED, Encryption.OFF);
 
         pair.talk();
 
-        assertThat(pair.dialler.closed(pair.out)).contains(CloseReason.ENCRYPTION_REQUIRED);
-        assertThat(pair.dialler.ready()).isEmpty();
+        assertThat(pair.dialer.closed(pair.out)).contains(CloseReason.ENCRYPTION_REQUIRED);
+        assertThat(pair.dialer.ready()).isEmpty();
     }
 
     @Test
@@ -149,14 +149,14 @@ class EncryptionTest {
 
     @Test
     void aSilentReferenceNodeIsNotUsedWhereEncryptionIsRequired() {
-        RunningTable dialler = table(actors.lowest, Encryption.REQUIRED);
+        RunningTable dialer = table(actors.lowest, Encryption.REQUIRED);
         PeerAddress address = new PeerAddress("10.0.0.9", 24100);
-        dialler.configure(new ConfiguredPeer(Optional.empty(), address, "old"));
-        ConnectionId id = dialler.connected(address);
+        dialer.configure(new ConfiguredPeer(Optional.empty(), address, "old"));
+        ConnectionId id = dialer.connected(address);
 
-        dialler.pass(PeerSettings.defaults().handshakeTimeout());
+        dialer.pass(PeerSettings.defaults().handshakeTimeout());
 
-        assertThat(dialler.closed(id)).contains(CloseReason.HANDSHAKE_TIMEOUT);
+        assertThat(dialer.closed(id)).contains(CloseReason.HANDSHAKE_TIMEOUT);
     }
 
     @Test
@@ -164,10 +164,10 @@ class EncryptionTest {
         Pair pair = new Pair(Encryption.PREFERRED, Encryption.PREFERRED);
         pair.talk();
 
-        pair.encrypt(Bytes.utf8("dialler and middle"), Bytes.utf8("middle and acceptor"));
+        pair.encrypt(Bytes.utf8("dialer and middle"), Bytes.utf8("middle and acceptor"));
         pair.talk();
 
-        assertThat(pair.dialler.closed(pair.out)).contains(CloseReason.BAD_SIGNATURE);
+        assertThat(pair.dialer.closed(pair.out)).contains(CloseReason.BAD_SIGNATURE);
         assertThat(pair.acceptor.ready()).isEmpty();
     }
 
@@ -176,9 +176,9 @@ class EncryptionTest {
         Pair pair = new Pair(Encryption.PREFERRED, Encryption.PREFERRED);
         pair.talk();
         pair.encrypt(BINDING, BINDING);
-        pair.acceptor.receive(pair.in, pair.dialler.sent(pair.out).getLast());
+        pair.acceptor.receive(pair.in, pair.dialer.sent(pair.out).getLast());
         Ack answer = pair.acceptor.sent(pair.in, Ack.class).getLast();
-        Handshake opening = (Handshake) pair.dialler.sent(pair.out).getLast();
+        Handshake opening = (Handshake) pair.dialer.sent(pair.out).getLast();
 
         pair.acceptor.receive(
                 pair.in,
@@ -186,7 +186,7 @@ class EncryptionTest {
                         .proof(
                                 opening.node().orElseThrow().nonce(),
                                 answer.node().orElseThrow(),
-                                new LinkState.Encrypted(Bytes.utf8("dialler and middle"))));
+                                new LinkState.Encrypted(Bytes.utf8("dialer and middle"))));
 
         assertThat(pair.acceptor.closed(pair.in)).contains(CloseReason.BAD_SIGNATURE);
     }
@@ -194,13 +194,13 @@ class EncryptionTest {
     @Test
     void anOfferCannotBeTakenBackOnTheWay() {
         Pair pair = new Pair(Encryption.PREFERRED, Encryption.PREFERRED);
-        Handshake sent = (Handshake) pair.dialler.sent(pair.out).getFirst();
+        Handshake sent = (Handshake) pair.dialer.sent(pair.out).getFirst();
 
         pair.acceptor.receive(pair.in, withoutOffer(sent));
-        pair.dialler.receive(pair.out, pair.acceptor.sent(pair.in).getFirst());
+        pair.dialer.receive(pair.out, pair.acceptor.sent(pair.in).getFirst());
 
         assertThat(pair.acceptor.all(PeerEffect.Encrypt.class)).isEmpty();
-        assertThat(pair.dialler.closed(pair.out)).contains(CloseReason.BAD_SIGNATURE);
+        assertThat(pair.dialer.closed(pair.out)).contains(CloseReason.BAD_SIGNATURE);
     }
 
     private static Handshake withoutOffer(Handshake sent) {
@@ -227,11 +227,11 @@ class EncryptionTest {
         Pair pair = new Pair(Encryption.PREFERRED, Encryption.PREFERRED);
         pair.talk();
 
-        pair.dialler.receive(pair.out, pair.lastInTheClear());
-        pair.dialler.receive(pair.out, new GetPeers());
-        pair.acceptor.receive(pair.in, pair.dialler.sent(pair.out).getFirst());
+        pair.dialer.receive(pair.out, pair.lastInTheClear());
+        pair.dialer.receive(pair.out, new GetPeers());
+        pair.acceptor.receive(pair.in, pair.dialer.sent(pair.out).getFirst());
 
-        assertThat(pair.dialler.closed(pair.out)).contains(CloseReason.MESSAGE_BEFORE_HANDSHAKE);
+        assertThat(pair.dialer.closed(pair.out)).contains(CloseReason.MESSAGE_BEFORE_HANDSHAKE);
         assertThat(pair.acceptor.closed(pair.in)).contains(CloseReason.MESSAGE_BEFORE_HANDSHAKE);
     }
 
@@ -239,10 +239,10 @@ class EncryptionTest {
     void nobodyEncryptsWithoutHavingOfferedIt() {
         Pair pair = new Pair(Encryption.OFF, Encryption.OFF);
 
-        pair.dialler.receive(pair.out, new Ack("Encrypt", Optional.empty(), Optional.empty()));
+        pair.dialer.receive(pair.out, new Ack("Encrypt", Optional.empty(), Optional.empty()));
 
-        assertThat(pair.dialler.all(PeerEffect.Encrypt.class)).isEmpty();
-        assertThat(pair.dialler.closed(pair.out)).contains(CloseReason.MESSAGE_BEFORE_HANDSHAKE);
+        assertThat(pair.dialer.all(PeerEffect.Encrypt.class)).isEmpty();
+        assertThat(pair.dialer.closed(pair.out)).contains(CloseReason.MESSAGE_BEFORE_HANDSHAKE);
     }
 
     @Test

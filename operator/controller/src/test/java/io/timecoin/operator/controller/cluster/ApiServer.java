@@ -154,10 +154,10 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             }
         }
 
-        /** A new admin client that connects through a {@link Cable}. */
-        public KubernetesClient client(Cable cable) {
+        /** A new admin client that connects through a {@link FaultyProxy}. */
+        public KubernetesClient client(FaultyProxy proxy) {
             Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
-            config.setMasterUrl("https://127.0.0.1:" + cable.port());
+            config.setMasterUrl("https://127.0.0.1:" + proxy.port());
             return TestClients.builder(config).build();
         }
 

@@ -116,17 +116,17 @@ class OutageIT {
 
     @Test
     void rolloutResumesAfterAnApiServerOutage(ApiServer.Running server) {
-        try (Cable cable = new Cable(server.port());
+        try (FaultyProxy proxy = new FaultyProxy(server.port());
                 TestCluster cluster =
-                        new TestCluster(server, TestCluster.YAML, _ -> server.client(cable))) {
+                        new TestCluster(server, TestCluster.YAML, _ -> server.client(proxy))) {
             cluster.bootstrap();
             long missed = cluster.nodes.missedSlots();
             cluster.apply(NEXT, Behaviour.GOOD);
             cluster.await("in the first wave", status -> status.phase() == Phase.ROLLING_OUT);
 
-            cable.cut();
+            proxy.cut();
             cluster.awaitTrue("passes that fail", () -> cluster.failures() > 0);
-            cable.mend();
+            proxy.restore();
 
             cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
             assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
@@ -135,10 +135,10 @@ class OutageIT {
 
     @Test
     void slowApiServerOnlyDelaysARollout(ApiServer.Running server) {
-        try (Cable cable = new Cable(server.port());
+        try (FaultyProxy proxy = new FaultyProxy(server.port());
                 TestCluster cluster =
-                        new TestCluster(server, TestCluster.YAML, _ -> server.client(cable))) {
-            cable.slowDown(Duration.ofMillis(30));
+                        new TestCluster(server, TestCluster.YAML, _ -> server.client(proxy))) {
+            proxy.slowDown(Duration.ofMillis(30));
             cluster.bootstrap();
 
             cluster.apply(NEXT, Behaviour.GOOD);

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** A TCP proxy to a loopback server that can drop or delay connections. */
-final class Cable implements AutoCloseable {
+final class FaultyProxy implements AutoCloseable {
     private static final int BUFFER = 16 * 1024;
 
     private final ServerSocket listener;
@@ -22,7 +22,7 @@ final class Cable implements AutoCloseable {
     private volatile boolean cut;
     private volatile Duration delay = Duration.ZERO;
 
-    Cable(int target) {
+    FaultyProxy(int target) {
         this.target = target;
         try {
             listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -39,10 +39,10 @@ final class Cable implements AutoCloseable {
     /** Closes all connections and refuses new ones. */
     void cut() {
         cut = true;
-        open.forEach(Cable::end);
+        open.forEach(FaultyProxy::end);
     }
 
-    void mend() {
+    void restore() {
         cut = false;
     }
 
@@ -61,7 +61,7 @@ final class Cable implements AutoCloseable {
                     connect(client);
                 }
             } catch (IOException closed) {
-                open.forEach(Cable::end);
+                open.forEach(FaultyProxy::end);
             }
         }
     }
