@@ -51,11 +51,17 @@ final class PeerAddressBook {
         entries.put(address, new Entry(address, Optional.empty(), Optional.empty(), 0));
     }
 
-    /** Records a node's signed or saved address, replacing its other addresses and resetting the failure count. */
+    /** Records a node's signed address, replacing its other addresses and resetting the failure count. */
     void onAnnounced(PeerAddress address, NodeId member) {
-        Optional<NodeId> id = Optional.of(member);
+        entries.values()
+                .removeIf(entry -> entry.id().equals(Optional.of(member)) && !entry.address().equals(address));
+        onSaved(address, member);
+    }
+
+    /** Records an address at which a node was before this one's restart, beside its other addresses. */
+    void onSaved(PeerAddress address, NodeId node) {
+        Optional<NodeId> id = Optional.of(node);
         Optional<Entry> before = Optional.ofNullable(entries.remove(address));
-        entries.values().removeIf(entry -> entry.id().equals(id));
         if (entries.size() >= capacity) {
             evictWorst(entry -> true);
         }

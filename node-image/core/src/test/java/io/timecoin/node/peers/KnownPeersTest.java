@@ -58,15 +58,34 @@ class KnownPeersTest {
     }
 
     @Test
-    void aRestartKeepsTheVerifiedAddressAndDialsItFirst() {
+    void anAnnouncedAddressReplacesOneThatWasNeverVerified() {
+        table.lose(actors.dialIn(table, announcing("first")));
+        table.lose(actors.dialIn(table, announcing("second")));
+
+        assertThat(saved()).containsExactly(at("second"));
+    }
+
+    @Test
+    void neitherSavedAddressOfAConnectedVoterIsDialled() {
+        table.step(new PeerEvent.AddressesLoaded(List.of(known(actors.highest), at("announced"))));
+        table.configure();
+        actors.dialIn(table, actors.highest);
+
+        table.pass(Duration.ofSeconds(5));
+
+        assertThat(table.dials()).isEmpty();
+    }
+
+    @Test
+    void aRestartTriesBothAddressesAndKeepsTheVerifiedOne() {
         KnownPeer verified = known(actors.highest);
         table.step(new PeerEvent.AddressesLoaded(List.of(verified, at("announced"))));
         table.configure();
 
         table.pass(Duration.ofSeconds(1));
-        table.step(new PeerEvent.DialFailed(verified.address(), "refused"));
+        table.step(new PeerEvent.DialFailed(table.dials().getFirst(), "refused"));
         table.pass(Duration.ofSeconds(1));
-        assertThat(table.dials()).containsExactly(verified.address(), at("announced").address());
+        assertThat(table.dials()).containsExactlyInAnyOrder(verified.address(), at("announced").address());
 
         actors.dialIn(table, announcing("another"));
         assertThat(saved()).containsExactly(verified, at("another"));

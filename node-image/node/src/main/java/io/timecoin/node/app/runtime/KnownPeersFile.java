@@ -37,7 +37,6 @@ final class KnownPeersFile implements AutoCloseable {
 
     private static final int MAX_BYTES = KnownPeer.MAX_REMEMBERED * MAX_LINE_BYTES;
 
-    /** A peer chooses its own address, which must not add lines to the file. */
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) ([!-~]+)");
 
     private final Path file;
@@ -101,11 +100,21 @@ final class KnownPeersFile implements AutoCloseable {
         return new KnownPeer(NodeId.fromHex(parts.group(1)), PeerAddress.parse(parts.group(2)));
     }
 
+    /** A peer chooses its own address, which must neither add lines to the file nor spoil it. */
+    private static boolean isReadable(String line) {
+        try {
+            parse(line);
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
     private void write(List<KnownPeer> peers) {
         String text =
                 peers.stream()
                         .map(peer -> peer.id().toHex() + " " + peer.address())
-                        .filter(LINE.asMatchPredicate())
+                        .filter(KnownPeersFile::isReadable)
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
         try {

@@ -46,7 +46,7 @@ class KnownPeersFileTest {
 
     @Test
     void anAddressCannotAddALineOrSpoilTheFile() {
-        save(List.of(at("a:1\n" + ID + " b"), at("\u00e4"), at("good")));
+        save(List.of(at("a:1\n" + ID + " b"), at("\u00e4"), at("[]"), at("good")));
 
         assertThat(load()).containsExactly(at("good"));
     }
