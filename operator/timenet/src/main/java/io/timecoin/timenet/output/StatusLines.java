@@ -2,6 +2,7 @@ package io.timecoin.timenet.output;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.Phase;
@@ -36,12 +37,14 @@ public final class StatusLines {
             long started,
             long masternodes,
             TimeNetworkStatus status,
-            Duration blockInterval,
+            ChainSpec chain,
             Instant now) {
         String nextBlock =
                 Optional.ofNullable(status.chain())
+                        // The spec of a joined chain does not have its block interval.
+                        .filter(_ -> chain.join() == null)
                         .map(ChainStatus::lastBlockTime)
-                        .map(head -> Duration.between(now, head.plus(blockInterval)))
+                        .map(head -> Duration.between(now, head.plus(chain.blockInterval().duration())))
                         .filter(wait -> wait.compareTo(NOTABLE_WAIT) > 0)
                         .map(wait -> Math.ceilDiv(wait.toSeconds(), 60))
                         .map(minutes -> ", next block due in " + minutes + " min")

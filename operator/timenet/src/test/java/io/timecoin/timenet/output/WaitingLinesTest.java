@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -52,10 +52,28 @@ class WaitingLinesTest {
                         4,
                         4,
                         status("AsExpected", 0),
-                        Duration.ofMinutes(10),
+                        chain("{network: Testnet, blockInterval: 10m}"),
                         FRIDAY.plusSeconds(secondsAfterSlot));
 
         assertThat(line).endsWith(ending);
+    }
+
+    @Test
+    void theProgressLineDoesNotGuessTheIntervalOfAJoinedChain() {
+        ChainSpec joined = chain("{network: Testnet, join: {genesisHash: ab, trusted: {height: 1, hash: cd}}}");
+
+        assertThat(StatusLines.progress(4, 4, status("AsExpected", 0), joined, FRIDAY)).endsWith("height 6");
+    }
+
+    private static ChainSpec chain(String chain) {
+        String yaml =
+                """
+                apiVersion: time-coin.io/v1alpha1
+                kind: TimeNetwork
+                metadata: {name: waiting}
+                spec: {image: time-node:1.3.0, chain: %s, masternodes: [{name: gold, tier: Gold}]}
+                """;
+        return TimeNetworkCodec.parse(yaml.formatted(chain)).getSpec().chain();
     }
 
     private Optional<String> poll(String reason, int second) {
