@@ -1,6 +1,6 @@
 package io.timecoin.console;
 
-import static io.timecoin.console.Asking.LOCAL;
+import static io.timecoin.console.RawHttp.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.console.network.NetworkChange;
@@ -38,7 +38,7 @@ class ConsoleAccessTest {
     @ParameterizedTest
     @ValueSource(strings = {"/", "/connections", "/rollout", "/charts", "/nothing", "/blocks"})
     void noAnswerHoldsACredential(String path) throws IOException {
-        assertThat(Asking.ask(console, "GET " + path, LOCAL).text())
+        assertThat(RawHttp.request(console, "GET " + path, LOCAL).text())
                 .doesNotContain("the secret of a node")
                 .doesNotContain(KEY);
     }
@@ -57,7 +57,7 @@ class ConsoleAccessTest {
         "Host: [::1]:24100,            Accept: */*,                    200",
     })
     void onlyItsOwnPagesMayAsk(String host, String other, int status) throws IOException {
-        assertThat(Asking.ask(console, "GET /", host, other).status()).isEqualTo(status);
+        assertThat(RawHttp.request(console, "GET /", host, other).status()).isEqualTo(status);
     }
 
     @Test
@@ -66,14 +66,14 @@ class ConsoleAccessTest {
         try (Console named =
                 Console.start(network, any, Set.of("chain.example"), KEY, Clock.systemUTC())) {
             assertThat(
-                            Asking.ask(
+                            RawHttp.request(
                                             named,
                                             "GET /",
                                             "Host: chain.example",
                                             "Origin: https://chain.example")
                                     .status())
                     .isEqualTo(200);
-            assertThat(Asking.ask(named, "GET /", "Host: other.example").text())
+            assertThat(RawHttp.request(named, "GET /", "Host: other.example").text())
                     .contains("spec.console.hosts");
         }
     }
@@ -82,11 +82,11 @@ class ConsoleAccessTest {
     void aChangeNeedsTheKeyAndItsOwnPage() throws IOException {
         String key = "Authorization: Bearer " + KEY;
 
-        assertThat(Asking.ask(console, "POST /rollout/pause", LOCAL).status()).isEqualTo(401);
-        assertThat(Asking.ask(console, "POST /rollout/pause", LOCAL, key + "x").status())
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL).status()).isEqualTo(401);
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key + "x").status())
                 .isEqualTo(401);
         assertThat(
-                        Asking.ask(
+                        RawHttp.request(
                                         console,
                                         "POST /rollout/pause",
                                         LOCAL,
@@ -96,7 +96,7 @@ class ConsoleAccessTest {
                 .isEqualTo(403);
         assertThat(network.changes).isEmpty();
 
-        assertThat(Asking.ask(console, "POST /rollout/pause", LOCAL, key).status()).isEqualTo(202);
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key).status()).isEqualTo(202);
         assertThat(network.changes).containsExactly(NetworkChange.PAUSE);
     }
 
@@ -111,7 +111,7 @@ class ConsoleAccessTest {
     }
 
     private int pauseThroughProxy(String key, String site) throws IOException {
-        return Asking.ask(
+        return RawHttp.request(
                         console,
                         "POST /rollout/pause",
                         LOCAL,

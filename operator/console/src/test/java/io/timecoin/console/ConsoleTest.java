@@ -1,6 +1,6 @@
 package io.timecoin.console;
 
-import static io.timecoin.console.Asking.LOCAL;
+import static io.timecoin.console.RawHttp.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,16 +53,16 @@ class ConsoleTest {
 
     @Test
     void theSameAddressIsAPageForBrowsersAndJsonForPrograms() throws IOException {
-        assertThat(Asking.ask(console, "GET /rollout", LOCAL, "Accept: text/html").text())
+        assertThat(RawHttp.request(console, "GET /rollout", LOCAL, "Accept: text/html").text())
                 .contains("<!DOCTYPE html>");
-        assertThat(Asking.ask(console, "GET /rollout", LOCAL).json().path("network").asText())
+        assertThat(RawHttp.request(console, "GET /rollout", LOCAL).json().path("network").asText())
                 .isEqualTo("fake");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"resume", "go-on"})
     void aRolloutIsResumedByEitherName(String action) throws IOException {
-        Asking.ask(console, "POST /rollout/" + action, LOCAL, "X-Console-Key: " + KEY);
+        RawHttp.request(console, "POST /rollout/" + action, LOCAL, "X-Console-Key: " + KEY);
 
         assertThat(network.changes).containsExactly(NetworkChange.RESUME);
     }
@@ -71,8 +71,8 @@ class ConsoleTest {
     void aRefusedChangeSaysWhy() throws IOException {
         network.refusal = Optional.of("there is nothing to go back to");
 
-        Asking.Reply reply =
-                Asking.ask(
+        RawHttp.Reply reply =
+                RawHttp.request(
                         console, "POST /rollout/roll-back", LOCAL, "Authorization: Bearer " + KEY);
 
         assertThat(reply.status()).isEqualTo(409);
@@ -114,9 +114,9 @@ class ConsoleTest {
     /** Retries until every running masternode has responded, which can exceed the console's timeout on a busy machine. */
     private JsonNode pairs() throws IOException {
         restartConsole();
-        JsonNode pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
+        JsonNode pairs = RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");
         while (pairs.toString().contains("no answer within")) {
-            pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
+            pairs = RawHttp.request(console, "GET /connections", LOCAL).json().path("pairs");
         }
         return pairs;
     }
@@ -126,7 +126,7 @@ class ConsoleTest {
         network.status = running("BlocksAdvancing", "False", "no block since 12:00");
         restartConsole();
 
-        JsonNode verdict = Asking.ask(console, "GET /", LOCAL).json().path("verdict");
+        JsonNode verdict = RawHttp.request(console, "GET /", LOCAL).json().path("verdict");
 
         assertThat(verdict.path("level").asText()).isEqualTo("ill");
         assertThat(verdict.path("troubles").findValuesAsText("message"))
@@ -137,11 +137,11 @@ class ConsoleTest {
     void anErrorOfANodeIsNotTakenForItsStatus() throws IOException {
         network.unavailable.add("gold-00");
 
-        JsonNode node = Asking.ask(console, "GET /", LOCAL).json().at("/masternodes/0");
+        JsonNode node = RawHttp.request(console, "GET /", LOCAL).json().at("/masternodes/0");
         // The console caches a poll for a second, and one may have started before the change.
         while (node.path("ready").asBoolean()
                 || node.path("reason").asText().contains("no answer within")) {
-            node = Asking.ask(console, "GET /", LOCAL).json().at("/masternodes/0");
+            node = RawHttp.request(console, "GET /", LOCAL).json().at("/masternodes/0");
         }
 
         assertThat(node.path("answers").asBoolean()).isFalse();
@@ -153,7 +153,7 @@ class ConsoleTest {
         network.status = running("Degraded", "False", "no manual action is needed");
         restartConsole();
 
-        assertThat(Asking.ask(console, "GET /", LOCAL).json().at("/verdict/level").asText())
+        assertThat(RawHttp.request(console, "GET /", LOCAL).json().at("/verdict/level").asText())
                 .isEqualTo("well");
     }
 
@@ -162,7 +162,7 @@ class ConsoleTest {
         network.status = running("MasternodesSpread", "False", "host a holds 4 of 4");
         restartConsole();
 
-        JsonNode verdict = Asking.ask(console, "GET /", LOCAL).json().path("verdict");
+        JsonNode verdict = RawHttp.request(console, "GET /", LOCAL).json().path("verdict");
 
         assertThat(verdict.path("level").asText()).isEqualTo("well");
         assertThat(verdict.path("warnings").findValuesAsText("message"))
@@ -244,7 +244,7 @@ class ConsoleTest {
                         .build();
         restartConsole();
 
-        JsonNode page = Asking.ask(console, "GET /rollout", LOCAL).json();
+        JsonNode page = RawHttp.request(console, "GET /rollout", LOCAL).json();
 
         assertThat(page.path("gates").findValuesAsText("holds"))
                 .containsExactly(
@@ -277,7 +277,7 @@ class ConsoleTest {
         restartConsole();
 
         JsonNode masternodes =
-                Asking.ask(console, "GET /rollout", LOCAL).json().path("masternodes");
+                RawHttp.request(console, "GET /rollout", LOCAL).json().path("masternodes");
 
         assertThat(masternodes.findValuesAsText("state")).containsExactly(listed, omitted, omitted);
     }
@@ -303,7 +303,7 @@ class ConsoleTest {
         restartConsole();
 
         JsonNode masternodes =
-                Asking.ask(console, "GET /rollout", LOCAL).json().path("masternodes");
+                RawHttp.request(console, "GET /rollout", LOCAL).json().path("masternodes");
 
         assertThat(masternodes.findValuesAsText("state")).startsWith(withOld, withNew);
     }
@@ -314,7 +314,7 @@ class ConsoleTest {
 
     @Test
     void aPageThatIsFollowedComesAgainWhenItChanges() throws IOException {
-        try (Socket socket = Asking.open(console, "GET /", LOCAL, "Accept: text/event-stream")) {
+        try (Socket socket = RawHttp.open(console, "GET /", LOCAL, "Accept: text/event-stream")) {
             BufferedReader lines = reader(socket);
             assertThat(nextEvent(lines)).contains("\"level\":\"changing\"");
 
@@ -326,9 +326,9 @@ class ConsoleTest {
 
     @Test
     void chartsHaveANumberForEachSample() throws IOException {
-        JsonNode charts = Asking.ask(console, "GET /charts", LOCAL).json();
+        JsonNode charts = RawHttp.request(console, "GET /charts", LOCAL).json();
         while (charts.path("at").isEmpty()) {
-            charts = Asking.ask(console, "GET /charts", LOCAL).json();
+            charts = RawHttp.request(console, "GET /charts", LOCAL).json();
         }
 
         assertThat(charts.at("/at/0").isIntegralNumber()).isTrue();

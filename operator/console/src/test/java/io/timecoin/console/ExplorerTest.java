@@ -1,6 +1,6 @@
 package io.timecoin.console;
 
-import static io.timecoin.console.Asking.LOCAL;
+import static io.timecoin.console.RawHttp.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -133,7 +133,7 @@ class ExplorerTest {
         network.results.put("getblock[7]", block(7, 120));
         network.results.put("getblockproof[7]", proof());
 
-        Asking.Reply page = Asking.ask(console, "GET /blocks/7?from=" + number, LOCAL);
+        RawHttp.Reply page = RawHttp.request(console, "GET /blocks/7?from=" + number, LOCAL);
 
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.json().path("transactions")).isEmpty();
@@ -205,8 +205,8 @@ class ExplorerTest {
     void aSearchLeadsToWhatIsMeant(String text, String location) throws IOException {
         network.results.put("gettransaction[\"%s\"]".formatted(PAYMENT), "{}");
 
-        Asking.Reply reply =
-                Asking.ask(console, "GET /search?q=" + text, LOCAL, "Accept: text/html");
+        RawHttp.Reply reply =
+                RawHttp.request(console, "GET /search?q=" + text, LOCAL, "Accept: text/html");
 
         assertThat(reply.status()).isEqualTo(303);
         assertThat(reply.head()).containsIgnoringCase("Location: " + location + "\r\n");
@@ -224,13 +224,13 @@ class ExplorerTest {
         "/else, there is no page else",
     })
     void whatIsNotThereIsSaidInWords(String path, String words) throws IOException {
-        Asking.Reply reply = Asking.ask(console, "GET " + path, LOCAL);
+        RawHttp.Reply reply = RawHttp.request(console, "GET " + path, LOCAL);
 
         assertThat(reply.status()).isEqualTo(404);
         assertThat(reply.json().path("error").asText()).startsWith(words);
     }
 
     private JsonNode get(String path) throws IOException {
-        return Asking.ask(console, "GET " + path, LOCAL).json();
+        return RawHttp.request(console, "GET " + path, LOCAL).json();
     }
 }

@@ -43,12 +43,12 @@ public final class VirtualNode implements Endpoint {
     private Duration clockSkew = Duration.ZERO;
 
     /** Each turns a message for a connection into those that are sent instead. */
-    private final List<BiFunction<Message, ConnectionId, List<Message>>> lies = new ArrayList<>();
+    private final List<BiFunction<Message, ConnectionId, List<Message>>> tamperers = new ArrayList<>();
 
-    private Optional<SoftwareFault> defect = Optional.empty();
+    private Optional<SoftwareFault> softwareFault = Optional.empty();
     private Consumer<ShutdownReason> whenStopped = _ -> {};
-    private boolean apart;
-    private boolean diskLies;
+    private boolean exemptFromLiveness;
+    private boolean fakesDiskSync;
     private final CrashPlan crashes = new CrashPlan();
 
     private Optional<VirtualProcess> process = Optional.empty();
@@ -163,29 +163,29 @@ public final class VirtualNode implements Endpoint {
 
     /** Exempts the node from the expectation that it keeps up with the others. */
     public void exemptFromLiveness() {
-        apart = true;
+        exemptFromLiveness = true;
     }
 
     /** Makes the disk acknowledge unsynced writes, so that a crash loses the last consensus record. */
     void fakeDiskSync() {
-        diskLies = true;
+        fakesDiskSync = true;
     }
 
     /** Makes the node Byzantine. */
     public void corrupt(ByzantineVoter liar) {
-        lies.add(liar::tamper);
+        tamperers.add(liar::tamper);
     }
 
     public void corrupt(ByzantineApprover liar) {
-        lies.add((message, _) -> liar.tamper(message));
+        tamperers.add((message, _) -> liar.tamper(message));
     }
 
     public void corrupt(ByzantineLeader liar) {
-        lies.add((message, _) -> List.of(liar.tamper(message)));
+        tamperers.add((message, _) -> List.of(liar.tamper(message)));
     }
 
     public boolean isByzantine() {
-        return !lies.isEmpty();
+        return !tamperers.isEmpty();
     }
 
     /** Schedules a crash at this point of the write that follows {@code afterWrites} more writes. */
@@ -205,7 +205,7 @@ public final class VirtualNode implements Endpoint {
     /** Whether the process is running without injected slowness, skew, exemption or a planned crash. */
     boolean isHealthy() {
         return isUp()
-                && !apart
+                && !exemptFromLiveness
                 && crashes.isEmpty()
                 && !cpu.isSlow()
                 && diskDelay.isZero()
@@ -218,14 +218,14 @@ public final class VirtualNode implements Endpoint {
         deliver(new NodeEvent.ShutdownRequested(STOP_GRACE));
     }
 
-    /** Injects a software defect. */
-    public void injectFault(SoftwareFault mistake) {
-        defect = Optional.of(mistake);
+    /** Injects a software fault. */
+    public void injectFault(SoftwareFault fault) {
+        softwareFault = Optional.of(fault);
     }
 
-    /** Replaces the node's software with a build that has this defect, or none. */
-    public void replaceSoftware(Optional<SoftwareFault> mistake) {
-        defect = mistake;
+    /** Replaces the node's software with a build that has this fault, or none. */
+    public void replaceSoftware(Optional<SoftwareFault> fault) {
+        softwareFault = fault;
     }
 
     /** Cancels a planned crash. One that has struck takes effect now. */
@@ -264,7 +264,7 @@ public final class VirtualNode implements Endpoint {
     /** Crashes the process, discarding its timers and pending writes. */
     public void crash() {
         incarnation++;
-        if (diskLies) {
+        if (fakesDiskSync) {
             disk.loseLastRecord();
         }
         process.ifPresent(_ -> network.observer().ended(this));
@@ -334,17 +334,17 @@ public final class VirtualNode implements Endpoint {
 
     private void send(List<ConnectionId> to, Message intended) {
         Optional<Message> sent =
-                defect.map(mistake -> mistake.tamper(intended)).orElse(Optional.of(intended));
+                softwareFault.map(fault -> fault.tamper(intended)).orElse(Optional.of(intended));
         sent.ifPresent(message -> sendAll(to, message));
     }
 
     private void sendAll(List<ConnectionId> to, Message message) {
         for (ConnectionId connection : to) {
-            List<Message> said = List.of(message);
-            for (var lie : lies) {
-                said = said.stream().flatMap(one -> lie.apply(one, connection).stream()).toList();
+            List<Message> outgoing = List.of(message);
+            for (var tamperer : tamperers) {
+                outgoing = outgoing.stream().flatMap(one -> tamperer.apply(one, connection).stream()).toList();
             }
-            said.forEach(one -> network.links().send(this, connection, one));
+            outgoing.forEach(one -> network.links().send(this, connection, one));
         }
     }
 

@@ -39,7 +39,7 @@ class ShutdownCoordinatorTest {
     void itStopsOnceAQuorumStaysAndMoreThanHalfAgree() {
         settle(4);
 
-        assertThat(told(4)).containsExactly(new AskToStop(1, 3, 0));
+        assertThat(sentOnStopRequest(4)).containsExactly(new AskToStop(1, 3, 0));
         assertThat(answers(4, yes(1), yes(2))).isEmpty();
         assertThat(step(received(3, yes()), around(4)))
                 .containsExactly(
@@ -50,7 +50,7 @@ class ShutdownCoordinatorTest {
     @Test
     void withOneTooFewItGivesTheAnswersBackAndSaysWhatIsLacking() {
         settle(4);
-        told(4);
+        sentOnStopRequest(4);
 
         List<ShutdownEffect> effects = step(received(1, answer(true, false)), around(4));
 
@@ -63,7 +63,7 @@ class ShutdownCoordinatorTest {
     @Test
     void whereOthersHaveTheYesItWaitsForItsTurn() {
         settle(4);
-        told(4);
+        sentOnStopRequest(4);
 
         List<ShutdownEffect> effects =
                 Stream.of(1, 2)
@@ -77,7 +77,7 @@ class ShutdownCoordinatorTest {
     @Test
     void aMasternodeFurtherBackInLineRetriesLaterUntilThoseAheadHaveGone() {
         settle(100);
-        told(100);
+        sentOnStopRequest(100);
         List<Integer> ahead =
                 IntStream.range(1, 100)
                         .filter(member -> key(member).compareTo(own) < 0)
@@ -112,7 +112,7 @@ class ShutdownCoordinatorTest {
     @Test
     void answersThatComeTooLateDoNotCount() {
         settle(4);
-        told(4);
+        sentOnStopRequest(4);
         answers(4, yes(1), yes(2));
 
         assertThat(sent(fire(new ShutdownTimer.RequestExpired(), around(4))))
@@ -123,7 +123,7 @@ class ShutdownCoordinatorTest {
     @Test
     void whoHasJustGoneDoesNotStay() {
         settle(4);
-        told(4);
+        sentOnStopRequest(4);
         answers(4, yes(1), yes(2));
 
         assertThat(
@@ -183,20 +183,20 @@ class ShutdownCoordinatorTest {
     void whereEveryoneIsNeededForeverNobodyIsAsked(int members) {
         settle(members);
 
-        assertThat(toldEffects(members, true))
+        assertThat(requestStop(members, true))
                 .contains(new ShutdownEffect.Stop(ShutdownReason.NOT_NEEDED));
     }
 
     @Test
     void aNodeThatNoBlockDependsOnStopsAtOnce() {
-        assertThat(toldEffects(4, false))
+        assertThat(requestStop(4, false))
                 .contains(new ShutdownEffect.Stop(ShutdownReason.NOT_NEEDED));
     }
 
     @Test
     void theEndOfTheGraceEndsTheWaitAndSoDoesAPerson() {
         settle(4);
-        told(4);
+        sentOnStopRequest(4);
         assertThat(fire(new ShutdownTimer.GraceExpired(), around(4)))
                 .contains(new ShutdownEffect.Stop(ShutdownReason.OUT_OF_TIME));
 
@@ -211,7 +211,7 @@ class ShutdownCoordinatorTest {
     @CsvSource({"PT10M, 1", "PT1M, 1", "PT59.999S, 2"})
     void afterFiveMinutesOneMayGoBetweenTwoBlocks(Duration untilNextBlock, int staying) {
         settle(3);
-        told(3);
+        sentOnStopRequest(3);
         fire(new ShutdownTimer.QuorumWaitExpired(), around(3));
 
         SortedSet<PublicKey> one = new TreeSet<>(List.of(key(1)));
@@ -244,7 +244,7 @@ class ShutdownCoordinatorTest {
     void itKnowsWhoWaits() {
         settle(4);
         step(received(2, new AskToStop(5, 3, 1)), around(4));
-        told(4);
+        sentOnStopRequest(4);
 
         assertThat(coordinator.waiting())
                 .containsExactlyInAnyOrder(
@@ -259,11 +259,11 @@ class ShutdownCoordinatorTest {
         fire(new ShutdownTimer.EarlierGrantsExpired(), around(members));
     }
 
-    private List<StopMessage> told(int members) {
-        return sent(toldEffects(members, true));
+    private List<StopMessage> sentOnStopRequest(int members) {
+        return sent(requestStop(members, true));
     }
 
-    private List<ShutdownEffect> toldEffects(int members, boolean isNeeded) {
+    private List<ShutdownEffect> requestStop(int members, boolean isNeeded) {
         return step(
                 new ShutdownEvent.Requested(GRACE),
                 around(members, new TreeSet<>(others(members)), isNeeded, SOON));

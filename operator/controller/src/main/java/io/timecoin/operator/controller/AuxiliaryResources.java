@@ -50,7 +50,7 @@ record AuxiliaryResources(
 
     /** Reconciles these resources with the spec and returns their conditions. */
     List<ConditionResult> reconcile(
-            NetworkMembers identity, Revisions revisions, StorageClasses classes) {
+            NetworkMembers members, Revisions revisions, StorageClasses classes) {
         List<ConditionResult> results = new ArrayList<>();
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
         volumes.markVolumes();
@@ -64,19 +64,19 @@ record AuxiliaryResources(
                         .flatMap(revisions::find);
         report(backups().reconcile(stable)).ifPresent(results::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())
-                .reconcile(identity.masternodes())
+                .reconcile(members.masternodes())
                 .ifPresent(results::add);
-        new FundingKey(network, cluster, applier).checkForLoss(identity).ifPresent(results::add);
+        new FundingKey(network, cluster, applier).checkForLoss(members).ifPresent(results::add);
         placement().ifPresent(results::add);
         return results;
     }
 
     /** Returns the conditions that can be evaluated without writing anything. */
-    List<ConditionResult> observe(NetworkMembers identity) {
+    List<ConditionResult> observe(NetworkMembers members) {
         return Stream.of(
                         new VolumeLoss(network, cluster, applier).find().or(this::reclaimRefusal),
                         report(backups().observe()),
-                        new FundingKey(network, cluster, applier).checkForLoss(identity),
+                        new FundingKey(network, cluster, applier).checkForLoss(members),
                         placement())
                 .flatMap(Optional::stream)
                 .toList();

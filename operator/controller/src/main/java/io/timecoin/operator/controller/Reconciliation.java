@@ -65,7 +65,7 @@ final class Reconciliation {
     private final StorageClasses classes;
     private final RolloutCheckpoint checkpoint;
     private final Retention retention;
-    private final StatusPublisher reports;
+    private final StatusPublisher publisher;
     private boolean hasObserved;
 
     Reconciliation(
@@ -85,7 +85,7 @@ final class Reconciliation {
         this.classes = new StorageClasses(client);
         this.checkpoint = new RolloutCheckpoint(network, cluster, applier);
         this.retention = new Retention(reading, cluster, client);
-        this.reports =
+        this.publisher =
                 new StatusPublisher(network, status, new EventRecorder(client, network), operator);
     }
 
@@ -94,7 +94,7 @@ final class Reconciliation {
         try {
             return reconcile();
         } catch (IncidentException e) {
-            reports.report(e.incident(), observedStatus());
+            publisher.report(e.incident(), observedStatus());
             return RequeueDelays.INCIDENT;
         } catch (RuntimeException e) {
             try {
@@ -111,36 +111,36 @@ final class Reconciliation {
             return RequeueDelays.IMMEDIATE;
         }
         Optional<BackupRestore> restore = BackupRestore.of(network, cluster, applier);
-        NetworkMembers identity = prepare(restore);
-        if (restore.isPresent() && advanceRestore(restore.get(), identity)) {
+        NetworkMembers members = prepare(restore);
+        if (restore.isPresent() && advanceRestore(restore.get(), members)) {
             return RequeueDelays.RESTORE;
         }
         List<ConditionResult> auxiliary =
-                new ArrayList<>(auxiliary().reconcile(identity, revisions, classes));
+                new ArrayList<>(auxiliary().reconcile(members, revisions, classes));
         supporting().applyMonitor(client).ifPresent(auxiliary::add);
-        fetchJoinedGenesis(identity);
+        fetchJoinedGenesis(members);
 
         TimeNetworkStatus before = status.stored();
         Map<String, PreflightResult> checked = preflight.run(before);
-        Observation observed = observe(identity).withPreflight(checked);
+        Observation observed = observe(members).withPreflight(checked);
         Instant now = operator.clock().instant();
-        TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
+        TimeNetwork resolved = JoinedChain.resolve(network, members::genesis);
         Decision decision = Rollout.decide(resolved, observed, before, now);
         TimeNetworkStatus decided =
-                registrations(identity)
+                registrations(members)
                         .collateral(() -> operator.observer().firstReady(network, cluster))
                         .addTo(decision.status(), before);
-        TimeNetworkStatus next = reconcileRepair(reports.withConditions(decided, auxiliary, now));
+        TimeNetworkStatus next = reconcileRepair(publisher.withConditions(decided, auxiliary, now));
 
         hasObserved = true;
-        if (!reports.store(decision, next, auxiliary, now)) {
+        if (!publisher.store(decision, next, auxiliary, now)) {
             return RequeueDelays.IMMEDIATE;
         }
         checkpoint.save(next);
         preflight.removeEnded(before, next);
 
-        act(decision, next, identity);
-        return reports.clearIncident(next)
+        act(decision, next, members);
+        return publisher.clearIncident(next)
                 ? RequeueDelays.after(
                         decision, resolved.getSpec().chain().blockInterval().duration())
                 : RequeueDelays.IMMEDIATE;
@@ -161,7 +161,7 @@ final class Reconciliation {
             return false;
         }
         new DeletionChecks(network, cluster, applier).run();
-        new InheritedMetadataUpdate(network, applier, reports.events())
+        new InheritedMetadataUpdate(network, applier, publisher.events())
                 .run(cluster.all(), operator.clock().instant());
         Optional<TimeNetworkStatus> recovered = checkpoint.recover(status.stored());
         return recovered.isEmpty() || status.store(recovered.get());
@@ -178,36 +178,36 @@ final class Reconciliation {
         if (restore.isPresent()) {
             restore.get().requireGenesis();
         }
-        NetworkMembers identity = identities.ensure();
-        supporting().apply(identity);
+        NetworkMembers members = identities.ensure();
+        supporting().apply(members);
         revisions.repair(status.stored());
-        statefulSets(identity).storeDesiredRevision();
-        return identity;
+        statefulSets(members).storeDesiredRevision();
+        return members;
     }
 
     /** Advances the restore and publishes its progress. Returns whether the masternodes must still wait for it. */
-    private boolean advanceRestore(BackupRestore restore, NetworkMembers identity)
+    private boolean advanceRestore(BackupRestore restore, NetworkMembers members)
             throws IncidentException {
         Optional<String> progress =
-                restore.reconcile(statefulSets(identity).planned(), operator.ownImage().get());
-        progress.ifPresent(reports::reportRestore);
+                restore.reconcile(statefulSets(members).planned(), operator.ownImage().get());
+        progress.ifPresent(publisher::reportRestore);
         return progress.isPresent();
     }
 
-    private void fetchJoinedGenesis(NetworkMembers identity) throws IncidentException {
-        if (network.getSpec().chain().join() != null && identity.genesis().isEmpty()) {
+    private void fetchJoinedGenesis(NetworkMembers members) throws IncidentException {
+        if (network.getSpec().chain().join() != null && members.genesis().isEmpty()) {
             new JoinedGenesisFetcher(network, applier)
-                    .fetchAndStore(identity.chain(), operator.observer().running(network, cluster));
+                    .fetchAndStore(members.chain(), operator.observer().running(network, cluster));
         }
     }
 
-    private Observation observe(NetworkMembers identity) {
+    private Observation observe(NetworkMembers members) {
         return operator.observer()
                 .observe(
                         network,
-                        identity.all(),
-                        registrations(identity).enrolment(),
-                        statefulSets(identity).equivalentRevisions(),
+                        members.all(),
+                        registrations(members).enrolment(),
+                        statefulSets(members).equivalentRevisions(),
                         cluster);
     }
 
@@ -219,12 +219,12 @@ final class Reconciliation {
     }
 
     /** Executes the actions, and reverts drift unless they have left the cached workloads out of date. */
-    private void act(Decision decision, TimeNetworkStatus next, NetworkMembers identity)
+    private void act(Decision decision, TimeNetworkStatus next, NetworkMembers members)
             throws IncidentException {
-        StatefulSetManager sets = statefulSets(identity);
+        StatefulSetManager sets = statefulSets(members);
         ActionExecutor executor =
                 new ActionExecutor(
-                        network, cluster, applier, sets, registrations(identity), operator);
+                        network, cluster, applier, sets, registrations(members), operator);
         for (Action action : decision.actions()) {
             executor.act(action);
         }
@@ -234,10 +234,10 @@ final class Reconciliation {
         }
     }
 
-    private StatefulSetManager statefulSets(NetworkMembers identity) {
+    private StatefulSetManager statefulSets(NetworkMembers members) {
         return new StatefulSetManager(
                 network,
-                identity,
+                members,
                 cluster,
                 applier,
                 revisions,
@@ -253,10 +253,10 @@ final class Reconciliation {
                 network, cluster, applier, operator, status.stored(), retention.refusal());
     }
 
-    private Registrations registrations(NetworkMembers identity) {
+    private Registrations registrations(NetworkMembers members) {
         return new Registrations(
                 network,
-                identity,
+                members,
                 cluster,
                 client,
                 applier,
@@ -268,7 +268,7 @@ final class Reconciliation {
     private void publishObservedStatus() {
         if (!hasObserved) {
             TimeNetworkStatus previous = status.stored();
-            reports.publish(
+            publisher.publish(
                     IncidentStatus.hasIncident(previous)
                             ? IncidentStatus.carryOver(previous, observedStatus())
                             : observedStatus());
@@ -281,12 +281,12 @@ final class Reconciliation {
         if (hasObserved || stored.chain() == null) {
             return stored;
         }
-        NetworkMembers identity = identities.readWithoutChecks();
-        Observation observed = observe(identity).withPreflight(Map.of());
+        NetworkMembers members = identities.readWithoutChecks();
+        Observation observed = observe(members).withPreflight(Map.of());
         Instant now = operator.clock().instant();
-        TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
+        TimeNetwork resolved = JoinedChain.resolve(network, members::genesis);
         TimeNetworkStatus fresh = Rollout.decide(resolved, observed, stored, now).status();
         return ObservedStatus.of(
-                stored, reports.withConditions(fresh, auxiliary().observe(identity), now));
+                stored, publisher.withConditions(fresh, auxiliary().observe(members), now));
     }
 }

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 /** Manages the StatefulSets of a network's masternodes. */
 record StatefulSetManager(
         TimeNetwork network,
-        NetworkMembers identity,
+        NetworkMembers members,
         ClusterView cluster,
         Applier applier,
         Revisions revisions,
@@ -49,7 +49,7 @@ record StatefulSetManager(
 
     /** Stores the desired revision, unless a dry run shows that the API server would reject its StatefulSets. */
     void storeDesiredRevision() throws IncidentException {
-        Optional<RevisionContent> desired = revisions.findNew(identity.masternodes());
+        Optional<RevisionContent> desired = revisions.findNew(members.masternodes());
         if (desired.isPresent()) {
             new RpcSecrets(network, cluster, applier).requireCertificate();
             for (MasternodeIdentity first : firstOfEachPool()) {
@@ -63,7 +63,7 @@ record StatefulSetManager(
     List<StatefulSet> planned() throws IncidentException {
         RevisionContent desired = revisions.require(Revision.of(network.getSpec()).id());
         List<StatefulSet> sets = new ArrayList<>();
-        for (MasternodeIdentity masternode : identity.masternodes()) {
+        for (MasternodeIdentity masternode : members.masternodes()) {
             requirePool(desired, masternode);
             sets.add(statefulSet(inputs(masternode, desired, false)));
         }
@@ -72,7 +72,7 @@ record StatefulSetManager(
 
     private List<MasternodeIdentity> firstOfEachPool() {
         SortedMap<String, MasternodeIdentity> first = new TreeMap<>();
-        identity.masternodes().forEach(one -> first.putIfAbsent(one.pool(), one));
+        members.masternodes().forEach(one -> first.putIfAbsent(one.pool(), one));
         return List.copyOf(first.values());
     }
 
@@ -85,7 +85,7 @@ record StatefulSetManager(
     void assign(String masternode, String revision, boolean atOnce, Instant now)
             throws IncidentException {
         RevisionContent content = revisions.require(revision);
-        for (MasternodeIdentity known : identity.masternodes()) {
+        for (MasternodeIdentity known : members.masternodes()) {
             if (known.name().equals(masternode)) {
                 requirePool(content, known);
                 apply(known, content, false);
@@ -126,7 +126,7 @@ record StatefulSetManager(
      * @param decided the status that says which masternodes are hibernated
      */
     void repair(TimeNetworkStatus decided) throws IncidentException {
-        for (MasternodeIdentity masternode : identity.masternodes()) {
+        for (MasternodeIdentity masternode : members.masternodes()) {
             Optional<StatefulSet> live = live(masternode);
             Optional<RevisionContent> stamped =
                     live.flatMap(set -> Labels.find(set, Labels.REVISION)).flatMap(revisions::find);
@@ -151,7 +151,7 @@ record StatefulSetManager(
     Map<String, Set<String>> equivalentRevisions() {
         Map<List<String>, Set<String>> known = new HashMap<>();
         Map<String, Set<String>> alike = new HashMap<>();
-        for (MasternodeIdentity masternode : identity.all()) {
+        for (MasternodeIdentity masternode : members.all()) {
             live(masternode)
                     .flatMap(set -> Labels.find(set, Labels.REVISION))
                     .map(stamped ->
@@ -213,7 +213,7 @@ record StatefulSetManager(
                 masternode,
                 revision,
                 claims.of(masternode, live(masternode)),
-                identity.chain(),
+                members.chain(),
                 isHibernated);
     }
 

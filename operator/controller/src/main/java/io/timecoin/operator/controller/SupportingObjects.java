@@ -47,17 +47,17 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
             List<PeerList.Entry> advertised) {}
 
     /** Applies the desired objects and deletes those that the spec no longer asks for. */
-    void apply(NetworkMembers identity) throws IncidentException {
-        applyPeers(identity.masternodes());
+    void apply(NetworkMembers members) throws IncidentException {
+        applyPeers(members.masternodes());
         new RpcSecrets(network, cluster, applier).ensureClientTokens();
         List<HasMetadata> desired = new ArrayList<>();
         desired.add(Services.peers(network));
         desired.add(Services.rpc(network));
         Services.rpcOnly(network).ifPresent(desired::add);
-        List<Service> external = Services.externalPeers(network, identity.masternodes());
+        List<Service> external = Services.externalPeers(network, members.masternodes());
         desired.addAll(external);
-        desired.add(DisruptionBudget.of(network, minAvailable(identity)));
-        rpcBudget(identity).ifPresent(desired::add);
+        desired.add(DisruptionBudget.of(network, minAvailable(members)));
+        rpcBudget(members).ifPresent(desired::add);
         NetworkPolicies.of(network).ifPresent(desired::add);
         for (HasMetadata object : desired) {
             applier.apply(object, cluster.find(object));
@@ -102,7 +102,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
      * Returns how many Pods must stay for a quorum, whichever are evicted: standbys and joining or departed masternodes
      * have no vote. A StatefulSet about to be recreated counts. Without a chain status, the genesis is used.
      */
-    private int minAvailable(NetworkMembers identity) {
+    private int minAvailable(NetworkMembers members) {
         if (network.getSpec().hibernated()) {
             return 0;
         }
@@ -110,22 +110,22 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         if (chain != null && chain.seats() != null && chain.seats().held() == 0) {
             return 0;
         }
-        int members =
+        int voters =
                 chain == null
-                        ? identity.genesis().map(genesis -> genesis.members().size()).orElse(1)
+                        ? members.genesis().map(genesis -> genesis.members().size()).orElse(1)
                         : chain.members();
         long identities =
-                identity.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
+                members.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
         long sets = cluster.all(StatefulSet.class).stream().filter(set -> !isRpcNode(set)).count();
-        return new Quorum(members)
-                .minAvailable((int) Math.max(Math.min(members, identities), sets));
+        return new Quorum(voters)
+                .minAvailable((int) Math.max(Math.min(voters, identities), sets));
     }
 
     /** The operator may not delete a budget, so one that outlives its pool is set to protect nothing. */
-    private Optional<PodDisruptionBudget> rpcBudget(NetworkMembers identity) {
+    private Optional<PodDisruptionBudget> rpcBudget(NetworkMembers members) {
         TimeNetworkSpec spec = network.getSpec();
         long awake =
-                identity.masternodes().stream()
+                members.masternodes().stream()
                         .filter(one -> one.tier() == Tier.NONE)
                         .filter(one -> !spec.hibernated() && !spec.hibernate().contains(one.name()))
                         .count();

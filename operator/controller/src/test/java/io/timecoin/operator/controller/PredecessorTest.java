@@ -31,7 +31,7 @@ class PredecessorTest {
                     """);
 
     @Test
-    void itIsAwaitedFromBeforeItsFirstPodTerminatesUntilItsLastIsGone() {
+    void predecessorIsAwaitedUntilItsLastPodIsGone() {
         Pod running = pod(EARLIER);
 
         assertThat(remainder(List.of(setOf("old")), running)).contains(running);

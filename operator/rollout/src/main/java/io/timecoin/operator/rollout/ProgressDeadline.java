@@ -65,9 +65,9 @@ final class ProgressDeadline {
     static Transition waitOrFail(
             ReconcileContext context, GateContext gateContext, GateReport report) {
         RolloutStatus rollout = context.current();
-        Optional<String> forGood = report.permanentFailure();
-        if (forGood.isPresent()) {
-            return new Transition.Fail(forGood.get());
+        Optional<String> permanent = report.permanentFailure();
+        if (permanent.isPresent()) {
+            return new Transition.Fail(permanent.get());
         }
         if (report.isBlockedExternally() || isCatchingUp(context, report)) {
             context.change(next -> next.deadlineAt(null));

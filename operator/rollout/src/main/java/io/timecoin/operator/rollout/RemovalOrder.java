@@ -57,7 +57,7 @@ final class RemovalOrder {
         return Optional.of(describe(voters));
     }
 
-    /** Describes the replacements that run the rollout's revision, and must join before it can be judged. */
+    /** Describes the replacements that run the rollout's revision, and must join before it can be checked. */
     static Optional<String> joiningCanaries(ReconcileContext context) {
         List<String> names = Replacements.onChange(context).stream().map(Masternode::name).toList();
         return names.isEmpty() || context.isRollback()

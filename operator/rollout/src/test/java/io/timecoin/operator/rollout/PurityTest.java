@@ -22,7 +22,7 @@ class PurityTest {
                     .importPackages("io.timecoin.operator.rollout");
 
     @Test
-    void itOwnsNoThreadFileSocketChanceOrLog() {
+    void usesNoThreadFileSocketRandomSourceOrLogger() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -45,7 +45,7 @@ class PurityTest {
     }
 
     @Test
-    void itIsToldTheTime() {
+    void readsNoClock() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -60,7 +60,7 @@ class PurityTest {
     }
 
     @Test
-    void itKnowsNeitherTheClusterNorProcesses() {
+    void dependsOnNeitherKubernetesNorProcesses() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -73,7 +73,7 @@ class PurityTest {
 
     /** The rollout's states may depend on their successors, but not cyclically. */
     @Test
-    void itsStatesDoNotCallEachOtherInARing() {
+    void statesHaveNoCyclicDependencies() {
         SlicesRuleDefinition.slices()
                 .assignedFrom(new TopLevelClasses())
                 .should()

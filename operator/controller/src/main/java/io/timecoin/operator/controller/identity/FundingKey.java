@@ -55,11 +55,11 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     /** Reports a key that the network had and has lost. Masternodes run without it, so this blocks nothing. */
-    public Optional<ConditionResult> checkForLoss(NetworkMembers identity) {
+    public Optional<ConditionResult> checkForLoss(NetworkMembers members) {
         ChainSpec chain = network.getSpec().chain();
         boolean hadKey =
                 chain.join() == null
-                        ? identity.genesis()
+                        ? members.genesis()
                                 .filter(genesis ->
                                         genesis.allocations().size() > chain.allocations().size())
                                 .isPresent()

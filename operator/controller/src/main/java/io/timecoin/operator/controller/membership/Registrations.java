@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  */
 public final class Registrations {
     private final TimeNetwork network;
-    private final NetworkMembers identity;
+    private final NetworkMembers members;
     private final ClusterView cluster;
     private final KubernetesClient client;
     private final Applier applier;
@@ -47,14 +47,14 @@ public final class Registrations {
     /** Takes {@code attempts}, a cache of the last attempt per key Secret; losing it only causes an earlier retry. */
     public Registrations(
             TimeNetwork network,
-            NetworkMembers identity,
+            NetworkMembers members,
             ClusterView cluster,
             KubernetesClient client,
             Applier applier,
             VersionCache<RegistrationAttempt> attempts,
             FundingLeases leases) {
         this.network = network;
-        this.identity = identity;
+        this.members = members;
         this.cluster = cluster;
         this.client = client;
         this.applier = applier;
@@ -66,7 +66,7 @@ public final class Registrations {
     public RegistrationState enrolment() {
         Map<String, String> nodeIds = new LinkedHashMap<>();
         Map<String, RegistrationBlocker> known = new LinkedHashMap<>();
-        for (MasternodeIdentity masternode : identity.all()) {
+        for (MasternodeIdentity masternode : members.all()) {
             String name = masternode.name();
             nodeIds.put(name, NodeId.of(masternode.key()).toHex());
             keySecret(name)
@@ -78,7 +78,7 @@ public final class Registrations {
                 nodeIds,
                 known,
                 network.getSpec().chain().join() != null
-                        || identity.genesis()
+                        || members.genesis()
                                 .filter(genesis -> genesis.admission() != AdmissionRule.CLOSED)
                                 .isPresent());
     }
@@ -117,7 +117,7 @@ public final class Registrations {
 
     private Optional<RegistrationBlocker> send(
             RegistrationRequest request, MasternodeKey key, NodeAccess node, InstantSource clock) {
-        if (identity.genesis().isEmpty()) {
+        if (members.genesis().isEmpty()) {
             return Optional.of(new RegistrationBlocker(false, "the genesis of the joined chain"));
         }
         Optional<MasternodeKey> funding = new FundingKey(network, cluster, applier).find();
@@ -138,7 +138,7 @@ public final class Registrations {
         try (FundingLease _ = lease.get()) {
             RegistrationStore sent = new SecretRegistrationStore(client, network, applier);
             return request.attempt(
-                    key, funding.get(), identity.genesis().orElseThrow(), node, sent, clock);
+                    key, funding.get(), members.genesis().orElseThrow(), node, sent, clock);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while calling a node", e);

@@ -29,7 +29,7 @@ public final class MasternodeStatefulSet {
      * Builds the StatefulSet of a masternode at a revision.
      *
      * @param genesis the genesis hash of its chain
-     * @param isAsleep whether it is hibernated: scaled to zero, with its volume kept
+     * @param isHibernated whether it is hibernated: scaled to zero, with its volume kept
      * @throws IllegalArgumentException if the revision has no template for the masternode's pool
      */
     public static StatefulSet of(
@@ -38,7 +38,7 @@ public final class MasternodeStatefulSet {
             RevisionContent revision,
             VolumeClaim claim,
             String genesis,
-            boolean isAsleep) {
+            boolean isHibernated) {
         Names names = Names.of(network);
         SortedMap<String, String> selected = Labels.selectingPods(names.network());
         selected.put(Labels.MASTERNODE, masternode.name());
@@ -52,7 +52,7 @@ public final class MasternodeStatefulSet {
                 .addToAnnotations(Labels.PUBLIC_KEY, masternode.key().toHex())
                 .endMetadata()
                 .withNewSpec()
-                .withReplicas(isAsleep ? 0 : 1)
+                .withReplicas(isHibernated ? 0 : 1)
                 .withServiceName(names.peerService())
                 .withPodManagementPolicy("Parallel")
                 .withNewUpdateStrategy()

@@ -33,7 +33,7 @@ class DesiredObjectTest {
     }
 
     @Test
-    void whatWasAppliedNeedsNoWrite() {
+    void unchangedObjectIsNotWritten() {
         assertThat(new DesiredObject(DESIRED).matches(applied(DESIRED))).isTrue();
     }
 
@@ -53,7 +53,7 @@ class DesiredObjectTest {
     }
 
     @Test
-    void whatOthersAddIsTheirs() {
+    void fieldsAddedByOthersAreNotDrift() {
         Service live =
                 new ServiceBuilder((Service) applied(DESIRED))
                         .editMetadata()
@@ -68,7 +68,7 @@ class DesiredObjectTest {
     }
 
     @Test
-    void aSidecarAndAVariableThatAWebhookAddsAreTheirs() {
+    void sidecarAndVariableAddedByAWebhookAreNotDrift() {
         StatefulSet live =
                 new StatefulSetBuilder(stampedAs("1", "1"))
                         .editSpec()
@@ -101,7 +101,7 @@ class DesiredObjectTest {
     }
 
     @Test
-    void aFieldThatSomebodyChangedIsDrift() {
+    void changedFieldIsDrift() {
         Service live =
                 new ServiceBuilder((Service) applied(DESIRED))
                         .editSpec()
@@ -121,7 +121,7 @@ class DesiredObjectTest {
     }
 
     @Test
-    void aQuantityMayBeWrittenInAnotherWay() {
+    void equivalentQuantityIsNotDrift() {
         assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "1")))
                 .isTrue();
         assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "2")))

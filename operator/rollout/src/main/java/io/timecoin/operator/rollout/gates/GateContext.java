@@ -127,9 +127,9 @@ public record GateContext(
         if (!network.isShared()) {
             return false;
         }
-        long judgedLive = signers().stream().filter(network::isLive).count();
+        long checkedLive = signers().stream().filter(network::isLive).count();
         return network.lacksExternalVoters()
-                || network.live() - judgedLive >= network.quorum().votes();
+                || network.live() - checkedLive >= network.quorum().votes();
     }
 
     /** Whether a masternode is checked for the first time, and so is no reference for the others. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthOfAnswerTest {
     @Test
-    void whatIsNoStatusIsTheAnswerOfSomethingElse() {
+    void responseThatIsNotAStatusMeansNotAMasternode() {
         assertThat(Health.fromResponse("<html>", Instant.EPOCH, "1"))
                 .isInstanceOfSatisfying(
                         Health.NotAMasternode.class,

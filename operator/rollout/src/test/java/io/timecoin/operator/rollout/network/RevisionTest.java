@@ -48,14 +48,14 @@ class RevisionTest {
 
     @ParameterizedTest
     @MethodSource("needARestart")
-    void whatTheNodesRunMakesARevision(Consumer<ObjectNode> change) {
+    void fieldsThatNodesRunChangeTheRevision(Consumer<ObjectNode> change) {
         assertThat(Revision.of(Networks.edit(SPEC, change)).id())
                 .isNotEqualTo(Revision.of(SPEC).id());
     }
 
     @ParameterizedTest
     @MethodSource("needNone")
-    void whatTheyDoNotRunMakesNone(Consumer<ObjectNode> change) {
+    void otherFieldsKeepTheRevision(Consumer<ObjectNode> change) {
         assertThat(Revision.of(Networks.edit(SPEC, change)).id()).isEqualTo(Revision.of(SPEC).id());
     }
 
@@ -66,7 +66,7 @@ class RevisionTest {
     }
 
     @Test
-    void anIdIsTheSameTomorrow() {
+    void revisionIdIsStable() {
         assertThat(Revision.of(SPEC).id()).isEqualTo("6e7aa435f2");
     }
 

@@ -41,7 +41,7 @@ class SlowMasternodesTest {
     }
 
     @Test
-    void itDoesOnceItHasHadTimeToConnect() {
+    void aNodeThatHadTimeToConnectShowsThatSlowOnesAreDown() {
         network.advance(Duration.ofSeconds(30));
 
         assertThat(withOthers(SLOW).lacksQuorum()).isTrue();

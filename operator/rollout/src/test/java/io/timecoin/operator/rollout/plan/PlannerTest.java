@@ -80,7 +80,7 @@ class PlannerTest {
                     10 | 1  | 2,2,2,2,2
                     10 | 50 | 1,1,1,1,1,1,1,1,1,1
                     """)
-    void theReserveIsKeptBackButOneMayAlwaysGo(int masternodes, int reserve, String widths) {
+    void reserveNarrowsAWaveButNeverBelowOne(int masternodes, int reserve, String widths) {
         Network network = look(gold(masternodes));
         WaveLimits limits =
                 new WaveLimits(
@@ -115,7 +115,7 @@ class PlannerTest {
     }
 
     @Test
-    void oneByOneTakesOneHoweverLargeTheNetwork() {
+    void oneByOneRestartsOneNodeInANetworkOfAnySize() {
         List<List<String>> waves =
                 Planner.plan(
                         look(gold(30)),
@@ -126,7 +126,7 @@ class PlannerTest {
     }
 
     @Test
-    void allAtOnceTakesEverybody() {
+    void allAtOnceRestartsEveryNode() {
         List<List<String>> waves =
                 Planner.plan(
                         look(gold(7)),
@@ -137,7 +137,7 @@ class PlannerTest {
     }
 
     @Test
-    void lowTiersGoFirstInWhateverOrderThePoolsStand() {
+    void lowTiersRestartFirstRegardlessOfPoolOrder() {
         FakeNetwork network = network();
         network.add("gold-0", "gold", Tier.GOLD, Optional.empty());
         network.add("free-0", "free", Tier.FREE, Optional.empty());
@@ -168,7 +168,7 @@ class PlannerTest {
     }
 
     @Test
-    void whoIsDownGoesFirstAndTakesNoPlaceInTheWave() {
+    void downNodeRestartsFirstAndUsesNoBudget() {
         FakeNetwork network = gold(10);
         network.stop("gold-7");
         network.stop("gold-8");
@@ -180,7 +180,7 @@ class PlannerTest {
     }
 
     @Test
-    void withoutBudgetOnlyThoseThatAreDownGo() {
+    void withoutBudgetOnlyDownNodesRestart() {
         FakeNetwork network = gold(4);
         network.stop("gold-2");
 
@@ -189,7 +189,7 @@ class PlannerTest {
     }
 
     @Test
-    void withoutBudgetNobodyLiveGoesAlthoughAnUpgradedOneIsDown() {
+    void withoutBudgetNoLiveNodeRestartsWhileAnUpgradedOneIsDown() {
         FakeNetwork network = gold(4);
         network.assign("gold-2", NEW);
         network.stop("gold-2");
@@ -199,7 +199,7 @@ class PlannerTest {
     }
 
     @Test
-    void aReplacementUnderWayTakesItsPlaceInTheBudget() {
+    void replacementInProgressUsesBudget() {
         FakeNetwork network = gold(7);
         network.assign("gold-0", NEW);
 
@@ -208,7 +208,7 @@ class PlannerTest {
     }
 
     @Test
-    void nobodyGoesWhileTheOperatorReachesTooFew() {
+    void noNodeRestartsWhileTooFewAreReachable() {
         FakeNetwork network = gold(4);
         network.names().forEach(name -> network.hide(name, true));
 
@@ -217,7 +217,7 @@ class PlannerTest {
     }
 
     @Test
-    void whoTheOperatorDoesNotReachMayGoWhereEnoughOthersAreSurelyLive() {
+    void unreachableNodeRestartsIfTheOthersAreALiveQuorum() {
         FakeNetwork network = gold(4);
         network.hide("gold-3", true);
 
@@ -226,7 +226,7 @@ class PlannerTest {
     }
 
     @Test
-    void aNetworkThatIsThereHasNoWaves() {
+    void upToDateNetworkHasNoWaves() {
         assertThat(Planner.plan(look(gold(4)), RolloutScope.of(OLD), PARALLEL)).isEmpty();
     }
 

@@ -96,7 +96,7 @@ class AbortTest {
 
         abort(scenario).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.ABORT_REFUSED))
+        assertThat(scenario.eventMessages(EventReason.ABORT_REFUSED))
                 .singleElement()
                 .asString()
                 .contains("no stable revision");
@@ -129,7 +129,7 @@ class AbortTest {
         scenario.annotate(annotation, "true").run(Duration.ofSeconds(10));
 
         assertThat(Promotions.hold(scenario.rollout())).isPresent();
-        assertThat(scenario.told(event))
+        assertThat(scenario.eventMessages(event))
                 .singleElement()
                 .asString()
                 .contains("true is ignored", scenario.rollout().revision());

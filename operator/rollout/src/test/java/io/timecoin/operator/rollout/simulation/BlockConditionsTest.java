@@ -23,7 +23,7 @@ class BlockConditionsTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 
     @Test
-    void beforeTheFirstBlockNobodyIsToldThatBlocksCome() {
+    void blocksAreNotReportedAsAdvancingBeforeTheFirst() {
         Scenario scenario = Scenario.fresh(FOUR);
         List.of("silver-0", "bronze-0", "free-0")
                 .forEach(name -> scenario.network.breakHost(name, true));
@@ -65,7 +65,7 @@ class BlockConditionsTest {
     }
 
     @Test
-    void aChainThatIsAheadOfTheClockSaysUntilWhen() {
+    void chainAheadOfTheClockReportsUntilWhen() {
         Scenario scenario = Scenario.running(FOUR);
         Instant before = scenario.network.now();
         scenario.network.skewClocks(Duration.ofMinutes(2));
@@ -87,7 +87,7 @@ class BlockConditionsTest {
     }
 
     @Test
-    void aChainThatWasDownSaysHowFarItIsBehindUntilItHasCaughtUp() {
+    void chainReportsItsLagUntilItHasCaughtUp() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.names().forEach(scenario.network::stop);
         scenario.tick();
@@ -110,25 +110,25 @@ class BlockConditionsTest {
     }
 
     @Test
-    void afterARestartOfEveryoneNobodyIsCalledSilent() {
+    void noNodeIsReportedSilentAfterAFullRestart() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.run(Duration.ofMinutes(1));
 
         scenario.network.names().forEach(scenario.network::start);
         scenario.run(Duration.ofMinutes(1));
 
-        assertThat(scenario.told(EventReason.MEMBERS_SILENT)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.MEMBERS_SILENT)).isEmpty();
     }
 
     @Test
-    void whoSignsNothingIsCalledSilentOnceTheOthersCanKnow() {
+    void nodeThatSignsNothingIsReportedSilentOnceOthersCanTell() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.define(Revision.of(FOUR), Behaviour.NEVER_SIGNS);
         scenario.network.start("gold-0");
 
         scenario.run(Duration.ofMinutes(1));
 
-        assertThat(scenario.told(EventReason.MEMBERS_SILENT))
+        assertThat(scenario.eventMessages(EventReason.MEMBERS_SILENT))
                 .containsExactly(
                         "blocks are advancing, but these live masternodes sign none: gold-0");
     }

@@ -40,7 +40,7 @@ class CanaryHoldTest {
                 .isEqualTo("AwaitingPromotion");
 
         promote(scenario).runUntil(RolloutStep.COMPLETE);
-        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD)).hasSize(1);
         assertThat(scenario.operator.violations()).isEmpty();
     }
 
@@ -65,7 +65,7 @@ class CanaryHoldTest {
         scenario.network.start("free-0");
 
         scenario.runUntil(RolloutStep.ROLLED_BACK);
-        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD)).hasSize(1);
         assertThat(scenario.network.starts("gold-0")).isEqualTo(1);
     }
 
@@ -76,7 +76,7 @@ class CanaryHoldTest {
         List.of("gold-0", "silver-0").forEach(name -> scenario.network.breakHost(name, true));
         promote(scenario).run(Duration.ofMinutes(3));
 
-        assertThat(scenario.told(EventReason.ROLLOUT_PROMOTED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_PROMOTED)).isEmpty();
         assertThat(upgraded(scenario)).doesNotContain("bronze-0");
     }
 
@@ -85,7 +85,7 @@ class CanaryHoldTest {
         Scenario scenario = held(holding(FOUR, "0s", "Manual"));
         promote(scenario).runUntil(RolloutStep.COMPLETE);
         scenario.upgrade(OLD, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
-        assertThat(scenario.told(EventReason.ROLLOUT_HELD))
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD))
                 .as("going back does not hold")
                 .hasSize(1);
 
@@ -101,7 +101,7 @@ class CanaryHoldTest {
 
         scenario.upgrade(OLD, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD)).hasSize(1);
     }
 
     @Test
@@ -140,7 +140,7 @@ class CanaryHoldTest {
 
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_HELD)).isEmpty();
     }
 
     @Test

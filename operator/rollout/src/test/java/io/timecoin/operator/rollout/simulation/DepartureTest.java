@@ -143,7 +143,7 @@ class DepartureTest {
                     4 | 4 | 2 | 2 of the other 4 voters are live, and a block needs 3
                     1 | 4 | 2 | the chain is halted
                     """)
-    void nobodyLeavesIfTheOthersCouldNotGoOn(int own, int others, int down, String reason) {
+    void noVoterLeavesIfTheOthersCouldNotContinue(int own, int others, int down, String reason) {
         Scenario scenario = running(own, others, false);
         IntStream.range(0, down).forEach(number -> scenario.network.stop("other/gold-" + number));
 
@@ -178,7 +178,7 @@ class DepartureTest {
     }
 
     @Test
-    void nobodyLeavesAClosedChain() {
+    void noVoterLeavesAClosedChain() {
         Scenario scenario = Scenario.running(Networks.gold(4));
 
         deregister(scenario, true).run(A_WHILE);

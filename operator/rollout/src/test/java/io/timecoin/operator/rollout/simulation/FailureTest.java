@@ -37,7 +37,7 @@ class FailureTest {
                     WRONG_VERSION    | version: free-0 reports version 0.9.9, expected 1.0.1
                     NEVER_SIGNS      | blocks: no other masternode saw free-0 sign a block above height
                     """)
-    void aBadImageIsStoppedAtTheFirstWaveAndTakenBackWhileBlocksGoOn(
+    void badImageFailsTheFirstWaveAndRollsBackWithoutMissingASlot(
             Behaviour behaviour, String reason) {
         Scenario scenario = Scenario.running(FOUR);
         long missedBefore = scenario.network.missedSlots();
@@ -60,7 +60,7 @@ class FailureTest {
     }
 
     @Test
-    void anImageThatCannotBePulledIsTakenBackAtTheDeadline() {
+    void unpullableImageRollsBackAtTheDeadline() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.loseImage(
                 Revision.of(Networks.withImage(scenario.spec(), "time-node:1.0.1")));
@@ -106,7 +106,7 @@ class FailureTest {
     }
 
     @Test
-    void aChangeThatIsTakenBackAfterItsRollbackNeedsNoRolloutAndMayBeTriedLater() {
+    void changeRevertedAfterItsRollbackNeedsNoRolloutAndCanBeRetried() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION)
                 .runUntil(RolloutStep.ROLLED_BACK);
@@ -144,14 +144,14 @@ class FailureTest {
     }
 
     @Test
-    void aDeadlineAtWhichTheOperatorJustCouldNotSeePauses() {
+    void deadlineWithOnlyUnknownVerdictsPauses() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.hide("free-0", true);
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.PAUSED);
 
         assertThat(scenario.rollout().failure()).contains("free-0 does not answer");
-        assertThat(scenario.told(EventReason.ROLLOUT_PAUSED)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_PAUSED)).hasSize(1);
     }
 
     @Test
@@ -176,11 +176,11 @@ class FailureTest {
 
         assertThat(scenario.rollout().failure())
                 .contains("quorum: 2 of 4 masternodes live, needs 3");
-        assertThat(scenario.told(EventReason.QUORUM_LOST)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.QUORUM_LOST)).hasSize(1);
     }
 
     @Test
-    void aRollbackThatFailsStopsAndWaitsForAPerson() {
+    void failedRollbackStopsAndNeedsManualAction() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade("time-node:1.0.1", Behaviour.WRONG_VERSION);
         scenario.network.define(Revision.of(FOUR), Behaviour.CRASHES);
@@ -211,7 +211,7 @@ class FailureTest {
 
     @ParameterizedTest
     @CsvSource({"1, True, AsExpected, False", "2, False, PaymentsStopped, True"})
-    void paymentsThatNoLongerBecomeFinalAreSeen(
+    void paymentsThatNoLongerBecomeFinalAreDetected(
             int silent, String isFinal, String reason, String degraded) {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.define(Revision.of(FOUR), Behaviour.NEVER_APPROVES);
@@ -289,6 +289,6 @@ class FailureTest {
         scenario.apply(patient, Behaviour.GOOD).run(Duration.ofMinutes(20));
         scenario.runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
     }
 }

@@ -213,13 +213,13 @@ public final class FakeNetwork {
     }
 
     /** Stops the hibernated masternodes and resumes the others unchanged, as a platform does. */
-    void sleep(Predicate<String> isAsleep) {
+    void hibernate(Predicate<String> isHibernated) {
         for (FakeNode node : nodes.values()) {
-            if (isAsleep.test(node.name)) {
-                node.asleep |= !node.stopped;
+            if (isHibernated.test(node.name)) {
+                node.hibernated |= !node.stopped;
                 node.stopped = true;
-            } else if (node.asleep) {
-                node.asleep = false;
+            } else if (node.hibernated) {
+                node.hibernated = false;
                 begin(node);
             }
         }

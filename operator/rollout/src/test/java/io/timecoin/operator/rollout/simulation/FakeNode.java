@@ -28,7 +28,7 @@ final class FakeNode {
     int instances;
     int restarts;
     boolean stopped = true;
-    boolean asleep;
+    boolean hibernated;
     boolean hidden;
     boolean imageMissing;
     boolean hostBroken;

@@ -150,7 +150,7 @@ public final class FakeOperator {
         Read read = read();
         Decision decision = decide(resource, read);
         if (store(read, decision)) {
-            network.sleep(name -> Hibernation.isHibernated(decision.status(), name));
+            network.hibernate(name -> Hibernation.isHibernated(decision.status(), name));
             act(read, decision);
         }
         return decision;

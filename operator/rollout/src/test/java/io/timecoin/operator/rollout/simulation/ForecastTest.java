@@ -32,7 +32,7 @@ class ForecastTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 7, 10, 18})
-    void anUpgradeGoesInTheWavesOfItsPlanAndTakesAboutAsLong(int masternodes) {
+    void upgradeMatchesThePlannedWavesAndDuration(int masternodes) {
         Scenario scenario = Scenario.running(Networks.gold(masternodes));
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD);
         ChangePlan plan = plan(scenario);
@@ -113,7 +113,7 @@ class ForecastTest {
     }
 
     @Test
-    void anImageAndReplicasAreTheWavesFirst() {
+    void wavesComeBeforeScalingIfImageAndReplicasChange() {
         Scenario scenario = Scenario.admitting(FOUR);
         scenario.scale(0, 2).upgrade("time-node:1.0.1", Behaviour.GOOD);
         ChangePlan plan = plan(scenario);
@@ -144,7 +144,7 @@ class ForecastTest {
     }
 
     @Test
-    void aStatusThatWasWrittenLongAgoIsNoChainThatStopped() {
+    void oldStatusIsNotMistakenForAHaltedChain() {
         Scenario scenario = Scenario.running(FOUR);
         TimeNetwork known = Networks.resource(FOUR);
         known.setStatus(scenario.status());
@@ -163,7 +163,7 @@ class ForecastTest {
     }
 
     @Test
-    void byTheStatusOnlyThePoolRestartsThatChanges() {
+    void planFromTheStatusRestartsOnlyTheChangedPool() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.apply(
                 Networks.edit(
@@ -180,7 +180,7 @@ class ForecastTest {
     }
 
     @Test
-    void whatAPersonHasToClearIsToldAndNotPlanned() {
+    void changeThatNeedsManualActionIsReportedAndNotPlanned() {
         Scenario closed = Scenario.running(FOUR);
         closed.upgrade("time-node:1.0.1", Behaviour.NEVER_SYNCS).runUntil(RolloutStep.ROLLED_BACK);
         Scenario few = Scenario.admitting(FOUR);
@@ -204,7 +204,7 @@ class ForecastTest {
     }
 
     @Test
-    void aPausedNetworkShowsTheWavesOfTheSpecThatTakesThePlaceOfARollout() {
+    void pausedNetworkShowsTheWavesOfTheSupersedingSpec() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntilWave(2);
         scenario.apply(
@@ -228,7 +228,7 @@ class ForecastTest {
     }
 
     @Test
-    void aNetworkThatIsPutToSleepStopsAndOneThatIsWokenStarts() {
+    void planStopsAHibernatingNetworkAndStartsAResumingOne() {
         Scenario scenario = Scenario.running(FOUR);
         TimeNetworkSpec asleep = Networks.edit(FOUR, tree -> tree.put("hibernated", true));
         List<String> all = scenario.network.names();
@@ -253,7 +253,7 @@ class ForecastTest {
     }
 
     @Test
-    void aMasternodeThatIsToSleepStopsOneThatTheQuorumNeedsIsHeldAndOneThatIsWokenStarts() {
+    void planHibernatesAMasternodeUnlessTheQuorumNeedsItAndResumesIt() {
         Scenario scenario = Scenario.running(FOUR);
 
         scenario.apply(asleep("gold-0", "free-0"), Behaviour.GOOD);

@@ -18,7 +18,7 @@ class HaltedNetworkTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 
     @Test
-    void whenBlocksHaveStoppedForWantOfQuorumAllGoAtOnce() {
+    void chainHaltedWithoutQuorumRestartsAllAtOnce() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.stop("gold-0");
         scenario.network.stop("silver-0");
@@ -33,14 +33,14 @@ class HaltedNetworkTest {
 
         assertThat(scenario.rollout().strategy()).isEqualTo(RolloutStrategy.ALL_AT_ONCE);
         assertThat(scenario.rollout().wave()).isEqualTo(1);
-        assertThat(scenario.told(EventReason.ROLLOUT_STARTED).getLast())
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_STARTED).getLast())
                 .isEqualTo(
                         "time-node:1.0.1 rolls out to 4 masternodes all at once: the chain has halted already");
-        assertThat(scenario.told(EventReason.QUORUM_REGAINED)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.QUORUM_REGAINED)).hasSize(1);
     }
 
     @Test
-    void aQuorumIsNotSaidToBeBackWhileNobodyAnswers() {
+    void quorumIsNotReportedRegainedWhileNoNodeAnswers() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.stop("gold-0");
         scenario.network.stop("silver-0");
@@ -50,12 +50,12 @@ class HaltedNetworkTest {
         scenario.network.start("gold-0");
         scenario.network.start("silver-0");
         scenario.run(Duration.ofSeconds(5));
-        assertThat(scenario.told(EventReason.QUORUM_LOST)).isNotEmpty();
-        assertThat(scenario.told(EventReason.QUORUM_REGAINED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.QUORUM_LOST)).isNotEmpty();
+        assertThat(scenario.eventMessages(EventReason.QUORUM_REGAINED)).isEmpty();
     }
 
     @Test
-    void whenBlocksHaveStoppedForWantOfHandshakesAllGoAtOnce() {
+    void chainHaltedWithoutHandshakesRestartsAllAtOnce() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.define(Revision.of(FOUR), Behaviour.CANNOT_HANDSHAKE);
         scenario.network.names().forEach(scenario.network::start);
@@ -85,7 +85,7 @@ class HaltedNetworkTest {
     void theUpgradeOfAChainWhoseVotersAreLostWaitsForAQuorumWithoutADeadline() {
         Scenario scenario = upgradedWithTwoLost(Behaviour.GOOD).run(Duration.ofMinutes(20));
 
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
         assertThat(FailureTest.condition(scenario, "RolloutComplete").getReason())
                 .isEqualTo("QuorumLost");
         assertThat(scenario.network.revisionOf("free-0"))
@@ -119,7 +119,7 @@ class HaltedNetworkTest {
         Scenario scenario =
                 upgradedWithTwoLost(Behaviour.WRONG_VERSION).run(Duration.ofMinutes(20));
 
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isNotEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isNotEmpty();
         assertThat(scenario.network.revisionOf("free-0")).isEqualTo(Revision.of(FOUR).id());
     }
 

@@ -20,7 +20,7 @@ class HibernatedNodesTest {
     private static final TimeNetworkSpec NEXT = Networks.withImage(SEVEN, "time-node:1.1.0");
 
     @Test
-    void blocksGoOnWithoutOneAndItCatchesUpOnceItIsAwake() {
+    void blocksContinueWithoutAHibernatedNodeWhichCatchesUpOnResume() {
         Scenario scenario = Scenario.running(FOUR);
         long missed = scenario.network.missedSlots();
 
@@ -49,7 +49,7 @@ class HibernatedNodesTest {
     }
 
     @Test
-    void whomTheQuorumCannotSpareStaysAwakeUntilItCan() {
+    void nodeDoesNotHibernateWhileTheQuorumNeedsIt() {
         Scenario scenario = Scenario.running(FOUR);
 
         scenario.apply(asleep(FOUR, "gold-0", "free-0", "lead-7"), Behaviour.GOOD)
@@ -69,14 +69,14 @@ class HibernatedNodesTest {
     }
 
     @Test
-    void aRolloutPassesByWhoSleepsAndReachesItOnceItIsAwake() {
+    void rolloutSkipsAHibernatedNodeAndUpgradesItOnResume() {
         Scenario scenario = Scenario.running(SEVEN);
         scenario.apply(asleep(SEVEN, "gold-0"), Behaviour.GOOD).run(Duration.ofSeconds(10));
 
         scenario.apply(asleep(NEXT, "gold-0"), Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(scenario.network.revisionOf("gold-0")).isEqualTo(Revision.of(SEVEN).id());
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
 
         scenario.apply(NEXT, Behaviour.GOOD).run(Duration.ofMinutes(1));
 
@@ -86,7 +86,7 @@ class HibernatedNodesTest {
     }
 
     @Test
-    void whileARolloutGoesOnOnlyWhoIsDownMaySleepAndIsWaitedForNoMore() {
+    void duringARolloutOnlyADownNodeHibernatesAndIsNoLongerAwaited() {
         Scenario scenario = Scenario.running(SEVEN);
         scenario.network.breakHost("gold-0", true);
         scenario.run(Duration.ofSeconds(10)).apply(NEXT, Behaviour.GOOD).run(Duration.ofMinutes(3));

@@ -23,7 +23,7 @@ class HibernationTest {
     private static final Duration NIGHT = Duration.ofHours(1);
 
     @Test
-    void aNetworkSleepsAndSaysSoAndNobodyIsAlarmed() {
+    void hibernatedNetworkIsNotDegraded() {
         Scenario scenario = Scenario.running(FOUR);
 
         scenario.apply(asleep(FOUR), Behaviour.GOOD).tick();
@@ -48,13 +48,13 @@ class HibernationTest {
                         entry("RolloutComplete", "True AsExpected"),
                         entry("Scaled", "True AsExpected"),
                         entry("VersionsMatch", "Unknown Hibernated"));
-        assertThat(scenario.told(EventReason.HIBERNATED))
+        assertThat(scenario.eventMessages(EventReason.HIBERNATED))
                 .containsExactly("no masternode runs; the chain is kept at height " + height);
         assertThat(warnings(scenario)).isEmpty();
     }
 
     @Test
-    void itWakesWithItsChainAndIsRunningOnceBlocksHaveReachedThePresent() {
+    void resumedNetworkKeepsItsChainAndIsRunningOnceCaughtUp() {
         Scenario scenario = Scenario.running(FOUR);
         sleep(scenario.apply(asleep(FOUR), Behaviour.GOOD));
         long height = scenario.network.height();
@@ -73,13 +73,13 @@ class HibernationTest {
                 .isGreaterThanOrEqualTo(height + NIGHT.dividedBy(Duration.ofSeconds(2)));
         assertThat(conditions(scenario.status()).values())
                 .allMatch(one -> one.endsWith("AsExpected"));
-        assertThat(scenario.told(EventReason.AWAKE))
+        assertThat(scenario.eventMessages(EventReason.AWAKE))
                 .containsExactly("quorum: 4 of 4 masternodes live, needs 3");
         assertThat(warnings(scenario)).isEmpty();
     }
 
     @Test
-    void anImageThatIsAskedForMeanwhileGoesOutInWavesOnceTheNetworkIsAwake() {
+    void imageChangedDuringHibernationRollsOutInWavesOnResume() {
         Scenario scenario = Scenario.running(FOUR);
         TimeNetworkSpec next = Networks.withImage(FOUR, "time-node:1.1.0");
         sleep(scenario.apply(asleep(FOUR), Behaviour.GOOD));
@@ -98,7 +98,7 @@ class HibernationTest {
     }
 
     @Test
-    void aRolloutThatSleepSurprisesGoesOnAfterItWithAllTheTimeThatItHad() {
+    void rolloutInterruptedByHibernationContinuesWithItsRemainingTime() {
         Scenario scenario = Scenario.running(FOUR);
         TimeNetworkSpec next = Networks.withImage(FOUR, "time-node:1.1.0");
         scenario.apply(next, Behaviour.GOOD).runUntilWave(2);
@@ -109,12 +109,12 @@ class HibernationTest {
 
         scenario.apply(next, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
         assertThat(scenario.status().history()).hasSize(2);
     }
 
     @Test
-    void aNetworkThatIsMadeAsleepStartsNobodyBeforeItIsWoken() {
+    void networkCreatedHibernatedStartsNoNodeUntilResumed() {
         Scenario scenario = Scenario.fresh(asleep(FOUR));
 
         scenario.run(Duration.ofMinutes(1));
@@ -127,7 +127,7 @@ class HibernationTest {
     }
 
     @Test
-    void whoDoesNotWakeIsMissedOnceTheTimeOfAWaveIsOver() {
+    void nodeThatDoesNotResumeIsReportedAfterTheProgressDeadline() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.apply(asleep(FOUR), Behaviour.GOOD).run(Duration.ofMinutes(1));
         scenario.network.breakHost("gold-0", true);
@@ -167,7 +167,7 @@ class HibernationTest {
     private static List<String> warnings(Scenario scenario) {
         return Arrays.stream(EventReason.values())
                 .filter(EventReason::isWarning)
-                .flatMap(reason -> scenario.told(reason).stream())
+                .flatMap(reason -> scenario.eventMessages(reason).stream())
                 .toList();
     }
 }

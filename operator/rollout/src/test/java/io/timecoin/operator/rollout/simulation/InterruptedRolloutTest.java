@@ -125,7 +125,7 @@ class InterruptedRolloutTest {
             // A lost store is not the image's fault; the PaymentsFinal condition reports it.
             names = {"GOOD", "NEVER_APPROVES"},
             mode = EnumSource.Mode.EXCLUDE)
-    void aBadRolloutIsTakenBack(Behaviour behaviour) {
+    void aBadRolloutIsRolledBack(Behaviour behaviour) {
         for (int seed = 0; seed < Math.max(1, SEEDS / 4); seed++) {
             Story story = new Story(seed, Networks.gold(3 + seed % 8), false);
 
@@ -140,7 +140,7 @@ class InterruptedRolloutTest {
     }
 
     @Test
-    void equalSeedsTellEqualStories() {
+    void equalSeedsGiveEqualRuns() {
         String first =
                 new Story(7, Networks.gold(7), true).run(Behaviour.GOOD, RolloutStep.COMPLETE);
         String second =

@@ -29,7 +29,7 @@ class LeavingTest {
     private static final TimeNetworkSpec SIX = Networks.gold(6);
 
     @Test
-    void aWaveHasAllTheTimeThatItsMasternodesWaitToStop() {
+    void delayedShutdownDoesNotCountTowardsTheDeadline() {
         Scenario scenario =
                 Scenario.running(
                         Networks.withRollout(
@@ -51,7 +51,7 @@ class LeavingTest {
     }
 
     @Test
-    void whoHasGoneIsJudgedWhileOthersOfItsWaveWait() {
+    void restartedNodeIsGatedWhileOthersOfItsWaveDelayShutdown() {
         Scenario scenario = Scenario.running(SIX);
         scenario.upgrade("time-node:1.0.1", Behaviour.CRASHES)
                 .runUntil(Duration.ofMinutes(1), LeavingTest::namesAWave);
@@ -66,7 +66,7 @@ class LeavingTest {
     }
 
     @Test
-    void whoHasNotHeardYetThatItIsToStopStillCountsForTheQuorum() {
+    void nodeNotYetSignalledToStopStillCountsForTheQuorum() {
         Scenario scenario = Scenario.running(Networks.gold(4));
         scenario.network.stop("gold-0");
         scenario.run(Duration.ofSeconds(10));
@@ -104,7 +104,7 @@ class LeavingTest {
     }
 
     @Test
-    void whenAllGoAtOnceNobodyWaits() {
+    void allAtOnceDelaysNoShutdown() {
         Scenario scenario = Scenario.running(SIX);
         scenario.network.names().forEach(name -> scenario.network.need(name, true));
 
@@ -117,7 +117,7 @@ class LeavingTest {
     }
 
     @Test
-    void whoWaitsSinceTheOperatorWasKilledGoesAtOnceToo() {
+    void shutdownDelayedByAKilledOperatorIsSkippedToo() {
         TimeNetworkSpec next =
                 Networks.edit(
                         Networks.withImage(SIX, "time-node:2.0.0"),
@@ -141,7 +141,7 @@ class LeavingTest {
     }
 
     @Test
-    void whatHangsIsTakenBackAtOnceAndWhatSignsIsNot() {
+    void onlyAnUnresponsiveNodeRollsBackWithoutGracefulShutdown() {
         Scenario scenario = Scenario.running(SIX);
         int before = scenario.operator.actions().size();
 

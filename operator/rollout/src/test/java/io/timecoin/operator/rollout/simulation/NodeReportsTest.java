@@ -40,7 +40,7 @@ class NodeReportsTest {
                         + UNKNOWN_RULES
                         + "'}}"
             })
-    void aNodeThatHasHaltedIsShownSoAndNeedsAPerson(String report) throws IOException {
+    void haltedNodeIsReportedAndNeedsManualAction(String report) throws IOException {
         TimeNetworkStatus status = decideWhere("gold-0", report).status();
 
         assertThat(state(status, "gold-0")).isEqualTo(MemberState.HALTED);

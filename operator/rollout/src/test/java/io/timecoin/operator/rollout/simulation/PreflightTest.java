@@ -37,7 +37,7 @@ class PreflightTest {
 
         mistype(scenario).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.PREFLIGHT_PASSED))
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_PASSED))
                 .containsExactly("time-node:1.0.0 accepts the settings of free");
     }
 
@@ -47,7 +47,7 @@ class PreflightTest {
 
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.PREFLIGHT_SKIPPED))
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED))
                 .singleElement()
                 .asString()
                 .contains("exceeded quota");
@@ -61,7 +61,7 @@ class PreflightTest {
         assertThat(scenario.network.starts("free-0")).isEqualTo(1);
 
         scenario.runUntil(RolloutStep.COMPLETE);
-        assertThat(scenario.told(EventReason.PREFLIGHT_SKIPPED))
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED))
                 .singleElement()
                 .asString()
                 .contains("no result within 2m");
@@ -89,7 +89,7 @@ class PreflightTest {
 
         scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Passed()));
         scenario.edit(tree -> tree.put("hibernated", false)).runUntil(RolloutStep.COMPLETE);
-        assertThat(scenario.told(EventReason.PREFLIGHT_PASSED)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_PASSED)).hasSize(1);
     }
 
     @Test

@@ -140,7 +140,7 @@ class RemovalOrderTest {
         assertThat(actions(scenario)).containsExactly("Deregister free-0");
         scenario.run(Duration.ofMinutes(2));
 
-        assertThat(scenario.told(EventReason.WAVE_STARTED).getLast())
+        assertThat(scenario.eventMessages(EventReason.WAVE_STARTED).getLast())
                 .as("six voters, in waves of one")
                 .startsWith("wave 5 of 5: gold-2 to");
         assertThat(scenario.rollout().waitingFor()).startsWith("the removal of free-0");

@@ -39,7 +39,7 @@ class RequeuePolicyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"next block", "restart"})
-    void aWaveThatWaitsForThisLooksBetweenSamples(String awaited) {
+    void waitingWaveIsPolledBetweenSamples(String awaited) {
         assertThat(looks)
                 .filteredOn(look -> look.waitingFor().startsWith(awaited))
                 .isNotEmpty()
@@ -48,7 +48,7 @@ class RequeuePolicyTest {
     }
 
     @Test
-    void theLastLookThatFindsAWaveUnstableAsksForTheMomentWhenItIsStable() {
+    void unstableWaveIsRequeuedForTheMomentItBecomesStable() {
         assertThat(looks.stream().gather(Gatherers.windowSliding(2)))
                 .filteredOn(pair -> isUnstable(pair.getFirst()) && !isUnstable(pair.getLast()))
                 .isNotEmpty()

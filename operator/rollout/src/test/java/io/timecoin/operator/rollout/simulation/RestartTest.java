@@ -17,7 +17,7 @@ class RestartTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 
     @Test
-    void aWishToRestartEveryMasternodeGoesOutInWavesAndMissesNoSlot() {
+    void restartRequestForAllRunsInWavesAndMissesNoSlot() {
         Scenario scenario = Scenario.running(FOUR);
         List<Integer> before = starts(scenario);
         long missed = scenario.network.missedSlots();
@@ -33,7 +33,7 @@ class RestartTest {
     }
 
     @Test
-    void aWishToRestartOneRestartsThatOne() {
+    void restartRequestForOneRestartsOnlyThatOne() {
         Scenario scenario = Scenario.running(FOUR);
         int gold = scenario.network.starts("gold-0");
         int free = scenario.network.starts("free-0");
@@ -43,7 +43,7 @@ class RestartTest {
 
         assertThat(scenario.network.starts("gold-0")).isEqualTo(gold + 1);
         assertThat(scenario.network.starts("free-0")).isEqualTo(free);
-        assertThat(scenario.told(EventReason.ROLLOUT_STARTED).getLast())
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_STARTED).getLast())
                 .isEqualTo("time-node:1.0.0 rolls out to 1 masternode in 1 wave");
     }
 

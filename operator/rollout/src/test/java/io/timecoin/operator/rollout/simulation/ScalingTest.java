@@ -29,7 +29,7 @@ class ScalingTest {
         assertThat(changes(scenario))
                 .containsExactly(
                         "Assign gold-1", "Register gold-1", "Assign gold-2", "Register gold-2");
-        assertThat(scenario.told(EventReason.MASTERNODE_JOINED))
+        assertThat(scenario.eventMessages(EventReason.MASTERNODE_JOINED))
                 .containsExactly(
                         "gold-1 is registered; quorum: 5 of 5 masternodes live, needs 4",
                         "gold-2 is registered; quorum: 6 of 6 masternodes live, needs 4");
@@ -70,7 +70,7 @@ class ScalingTest {
     }
 
     @Test
-    void poolsThatAreMissingFromTheSpecStayUntilAPersonConfirmsIt() {
+    void poolsMissingFromTheSpecStayUntilConfirmed() {
         Scenario scenario = Scenario.admitting(FOUR);
         scenario.scale(0, 3).runUntil(PATIENCE, _ -> members(scenario) == 6);
 
@@ -78,7 +78,7 @@ class ScalingTest {
 
         assertThat(members(scenario)).isEqualTo(6);
         assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("Unconfirmed");
-        assertThat(scenario.told(EventReason.UNCONFIRMED))
+        assertThat(scenario.eventMessages(EventReason.UNCONFIRMED))
                 .containsExactly(
                         "the spec removes silver-0, bronze-0, free-0, 3 of 6 masternodes: none is removed until you confirm this with the annotation time-coin.io/confirmed-masternodes: \"3\"");
 
@@ -92,7 +92,7 @@ class ScalingTest {
     }
 
     @Test
-    void anImageThatChangesTooGoesFirst() {
+    void imageChangeRollsOutBeforeScaling() {
         Scenario scenario = Scenario.admitting(FOUR);
 
         scenario.scale(0, 2)
@@ -107,7 +107,7 @@ class ScalingTest {
     }
 
     @Test
-    void withoutCoinsItSaysSoAndGoesOnWhenThereAreSome() {
+    void missingCollateralIsReportedAndScalingContinuesOnceFunded() {
         Scenario scenario = Scenario.admitting(FOUR);
         scenario.network.obstruct("gold-1", "100,000 TIME of collateral for gold-1");
 
@@ -115,7 +115,7 @@ class ScalingTest {
 
         assertThat(FailureTest.condition(scenario, "Scaled").getReason())
                 .isEqualTo("CollateralMissing");
-        assertThat(scenario.told(EventReason.COLLATERAL_MISSING))
+        assertThat(scenario.eventMessages(EventReason.COLLATERAL_MISSING))
                 .containsExactly("gold-1 joins: waiting for 100,000 TIME of collateral for gold-1");
 
         scenario.network.obstruct("gold-1", "");
@@ -125,7 +125,7 @@ class ScalingTest {
     }
 
     @Test
-    void aMasternodeThatIsTakenBackBeforeItJoinedIsRemoved() {
+    void masternodeDroppedBeforeItJoinedIsRemoved() {
         Scenario scenario = Scenario.admitting(FOUR);
         scenario.network.define(Revision.of(FOUR), Behaviour.NEVER_SYNCS);
         scenario.scale(0, 2).run(Duration.ofSeconds(10));
@@ -151,7 +151,7 @@ class ScalingTest {
     }
 
     @Test
-    void aNetworkThatAdmitsNobodyStaysAsItIsAndSaysWhatToDo() {
+    void closedNetworkDoesNotScaleAndReportsTheRemedy() {
         Scenario scenario = Scenario.admitting(admitting("Closed"));
 
         scenario.scale(0, 2).scale(1, 0).run(Duration.ofSeconds(30));
@@ -166,7 +166,7 @@ class ScalingTest {
     }
 
     @Test
-    void whereCollateralAdmitsNoFreeMasternodeJoinsAndOneMayLeave() {
+    void withCollateralAdmissionFreeMasternodesCanLeaveButNotJoin() {
         Scenario scenario = Scenario.admitting(admitting("Collateral"));
 
         scenario.scale(3, 2).run(Duration.ofSeconds(30));

@@ -145,7 +145,7 @@ public final class Scenario {
         return Optional.ofNullable(status().rollout()).orElseThrow();
     }
 
-    public List<String> told(EventReason reason) {
+    public List<String> eventMessages(EventReason reason) {
         return operator.messages(reason);
     }
 

@@ -44,7 +44,7 @@ class SeatingTest {
 
         assertThat(condition(scenario.status(), "Scaled")).startsWith("True");
         assertThat(condition(scenario.status(), "Seated")).endsWith("holds 5 of 5 seats");
-        assertThat(scenario.told(EventReason.MASTERNODE_SEATED))
+        assertThat(scenario.eventMessages(EventReason.MASTERNODE_SEATED))
                 .singleElement()
                 .asString()
                 .startsWith("gold-4");
@@ -142,7 +142,7 @@ class SeatingTest {
 
         assertThat(condition(scenario.status(), "Scaled")).startsWith("True");
         assertThat(condition(scenario.status(), "Seated")).startsWith("False Unseated");
-        assertThat(scenario.told(EventReason.MASTERNODE_UNSEATED)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.MASTERNODE_UNSEATED)).hasSize(1);
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TagTest {
     @ParameterizedTest
     @ValueSource(strings = {"stable", "a1b2c3d"})
-    void underATagThatIsNoVersionWhatTheNodesReportCounts(String tag) {
+    void reportedVersionCountsIfTheTagIsNotAVersion(String tag) {
         Scenario scenario = Scenario.running(Networks.spec(Networks.FOUR));
 
         scenario.upgrade("mirror.example/time-node:" + tag, Behaviour.WRONG_VERSION)

@@ -55,7 +55,7 @@ class TwoOwnersTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void restartsOfOthersHoldARolloutUpAndNeverTakeItBack(long seed) {
+    void restartsOfOtherOwnersDelayARolloutButNeverRollItBack(long seed) {
         Random random = new Random(seed);
         int bertHas = 2 + random.nextInt(5);
         run(2 + random.nextInt(5), bertHas);
@@ -79,7 +79,7 @@ class TwoOwnersTest {
     }
 
     @Test
-    void whereOthersAreGoneForGoodARolloutWaitsAndSaysForWhom() {
+    void rolloutWaitsForLostVotersOfOtherOwnersAndNamesThem() {
         run(3, 3);
         network.stop(BERT + "gold-0");
         network.stop(BERT + "gold-1");
@@ -108,7 +108,7 @@ class TwoOwnersTest {
         "2, NEVER_SIGNS",
         "3, NEVER_SIGNS"
     })
-    void aDefectOfOnesOwnIsFoundWhileOthersRestart(int annaHas, Behaviour defect) {
+    void ownDefectIsDetectedWhileOtherOwnersRestart(int annaHas, Behaviour defect) {
         run(annaHas, 4);
 
         annaWants =
@@ -125,7 +125,7 @@ class TwoOwnersTest {
 
     @ParameterizedTest
     @CsvSource({"0, 3", "2, 1"})
-    void aPlanByTheStatusCountsTheMasternodesOfAllOwners(int othersDown, int spare) {
+    void planFromTheStatusCountsTheMasternodesOfAllOwners(int othersDown, int spare) {
         run(3, 7);
         IntStream.range(0, othersDown).forEach(number -> network.stop(BERT + "gold-" + number));
         run(Duration.ofSeconds(5));

@@ -51,7 +51,7 @@ class UpgradeTest {
         Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
 
         scenario.runUntil(
-                Duration.ofMinutes(5), _ -> scenario.told(EventReason.WAVE_PASSED).size() == 5);
+                Duration.ofMinutes(5), _ -> scenario.eventMessages(EventReason.WAVE_PASSED).size() == 5);
 
         assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(scenario.rollout().image()).isEqualTo("time-node:1.0.1");
@@ -103,11 +103,11 @@ class UpgradeTest {
     }
 
     @Test
-    void aWaveOfEveryoneIsNotMeasuredASecondTimeAtTheEnd() {
+    void waveOfAllNodesIsNotMeasuredAgainInTheFinalGate() {
         Scenario scenario = Scenario.fresh(FOUR);
         scenario.runUntil(
                 Duration.ofSeconds(30),
-                status -> !scenario.told(EventReason.WAVE_PASSED).isEmpty());
+                status -> !scenario.eventMessages(EventReason.WAVE_PASSED).isEmpty());
 
         Duration rest = scenario.runUntil(RolloutStep.COMPLETE);
 
@@ -129,11 +129,11 @@ class UpgradeTest {
         assertThat(scenario.operator.violations()).isEmpty();
         assertThat(assigned(scenario, scenario.spec()))
                 .containsExactly("free-0", "bronze-0", "silver-0", "gold-0");
-        assertThat(scenario.told(EventReason.WAVE_PASSED)).hasSize(5);
+        assertThat(scenario.eventMessages(EventReason.WAVE_PASSED)).hasSize(5);
     }
 
     @Test
-    void theNodesAreToldOnceTheWholeNetworkIsUpgraded() {
+    void nodesAreFinalizedOnceTheWholeNetworkIsUpgraded() {
         Scenario scenario = Scenario.running(FOUR);
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
@@ -149,7 +149,7 @@ class UpgradeTest {
     }
 
     @Test
-    void theImageThatRunsIsNoRollout() {
+    void unchangedImageStartsNoRollout() {
         Scenario scenario = Scenario.running(FOUR);
         int actions = scenario.operator.actions().size();
 
@@ -168,7 +168,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aChangeOfReplicasIsLeftAloneAndSaidSo() {
+    void changeOfReplicasStartsNoRolloutAndIsReported() {
         Scenario scenario = Scenario.running(FOUR);
         int actions = scenario.operator.actions().size();
 
@@ -184,7 +184,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aSpecThatChangesInTheMiddleIsPlannedFromWhatRuns() {
+    void specChangedMidRolloutIsPlannedFromTheRunningRevisions() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntilWave(3);
 
@@ -200,7 +200,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aBadChangeIsMendedByTheNextOneBeforeItsDeadline() {
+    void badChangeIsSupersededByAFixBeforeItsDeadline() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.upgrade("time-node:1.0.1", Behaviour.HANGS).run(Duration.ofSeconds(30));
 
@@ -211,7 +211,7 @@ class UpgradeTest {
     }
 
     @Test
-    void pausedItShowsThePlanAndReplacesNothing() {
+    void pausedRolloutShowsThePlanAndRestartsNothing() {
         Scenario scenario = Scenario.running(FOUR);
         int actions = scenario.operator.actions().size();
 
@@ -234,7 +234,7 @@ class UpgradeTest {
 
     @Test
     @Tag("slow")
-    void deadlinesStandStillWhilePausedInTheMiddle() {
+    void deadlinesAreSuspendedWhilePaused() {
         TimeNetworkSpec going = Networks.withImage(FOUR, "time-node:1.0.1");
         TimeNetworkSpec held = Networks.withRollout(going, rollout -> rollout.put("paused", true));
         Scenario scenario = Scenario.running(FOUR);
@@ -247,7 +247,7 @@ class UpgradeTest {
 
         scenario.apply(going, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
     }
 
     @Test
@@ -265,7 +265,7 @@ class UpgradeTest {
 
     @Test
     @Tag("slow")
-    void aHostThatWasDeadBeforeHoldsUpNothingButTheEnd() {
+    void hostThatWasAlreadyDeadDelaysOnlyTheCompletion() {
         Scenario scenario = Scenario.running(Networks.gold(7));
         scenario.network.breakHost("gold-3", true);
         scenario.run(Duration.ofSeconds(10));
@@ -277,7 +277,7 @@ class UpgradeTest {
                 .isEqualTo("MasternodesDown");
         assertThat(FailureTest.condition(scenario, "RolloutComplete").getMessage())
                 .contains("masternodes down: version: gold-3 is stopped: stopped");
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
 
         scenario.network.breakHost("gold-3", false);
         scenario.runUntil(RolloutStep.COMPLETE);
@@ -286,7 +286,7 @@ class UpgradeTest {
     }
 
     @Test
-    void withoutBudgetTheRolloutWaitsAndSaysSo() {
+    void withoutBudgetTheRolloutWaitsAndReportsWhy() {
         Scenario scenario = Scenario.running(FOUR);
         scenario.network.breakHost("gold-0", true);
         scenario.run(Duration.ofSeconds(10));
@@ -297,11 +297,11 @@ class UpgradeTest {
                 .isEqualTo(
                         "quorum: 3 of 4 masternodes live, needs 3; gold-0 (down); bring them back, remove them from the spec, or abort if the change keeps them down");
         assertThat(assigned(scenario, scenario.spec())).containsOnly("gold-0");
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
     }
 
     @Test
-    void aMasternodeThatFailsByItselfMakesTheNextWaveNarrower() {
+    void unrelatedFailureNarrowsTheNextWave() {
         Scenario scenario = Scenario.running(Networks.gold(7));
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntilWave(2);
 
@@ -328,7 +328,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aWidthBeyondTheQuorumIsClampedAndSaidSo() {
+    void widthBeyondTheFaultToleranceIsClampedAndReported() {
         Scenario scenario = Scenario.running(FOUR);
 
         scenario.apply(
@@ -339,15 +339,15 @@ class UpgradeTest {
                 .runUntil(RolloutStep.COMPLETE);
 
         assertThat(scenario.rollout().wave()).isEqualTo(4);
-        assertThat(scenario.told(EventReason.BUDGET_CLAMPED))
+        assertThat(scenario.eventMessages(EventReason.BUDGET_CLAMPED))
                 .containsExactly(
                         "maxUnavailable is 3, but a quorum of 3 can tolerate losing 1 of 4 masternodes: waves are limited to that");
     }
 
     @Test
-    void aNetworkInWhichEverybodyPrunesIsWarnedWhenItStarts() {
+    void networkInWhichEveryNodePrunesGetsAWarningAtItsStart() {
         Scenario scenario = Scenario.running(FOUR);
-        assertThat(scenario.told(EventReason.HISTORY_PRUNED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.HISTORY_PRUNED)).isEmpty();
 
         Scenario pruning =
                 Scenario.running(
@@ -357,7 +357,7 @@ class UpgradeTest {
                                         tree.withArray("/masternodes")
                                                 .forEach(UpgradeTest::keepFewBlocks)));
 
-        assertThat(pruning.told(EventReason.HISTORY_PRUNED))
+        assertThat(pruning.eventMessages(EventReason.HISTORY_PRUNED))
                 .singleElement()
                 .asString()
                 .contains("can start only from a backup or snapshot");
@@ -372,7 +372,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aNetworkWithRareBlocksAsksForThemAtTheEndOnly() {
+    void longBlockIntervalRequiresBlocksOnlyInTheFinalGate() {
         Scenario scenario =
                 Scenario.running(
                         Networks.edit(

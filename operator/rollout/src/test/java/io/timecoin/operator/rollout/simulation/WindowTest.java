@@ -66,11 +66,11 @@ class WindowTest {
         scenario.runUntil(RolloutStep.COMPLETE);
 
         assertThat(scenario.rollout().wave()).isEqualTo(4);
-        assertThat(scenario.told(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
     }
 
     @Test
-    void whatFailedIsTakenBackAtAnyTime() {
+    void rollbackIgnoresTheWindow() {
         Scenario scenario = Scenario.running(within("00:01", "1m", "UTC"));
         scenario.network.advance(Duration.ofSeconds(40));
         scenario.upgrade("time-node:1.1.0", Behaviour.NEVER_SYNCS);
@@ -81,7 +81,7 @@ class WindowTest {
     }
 
     @Test
-    void aNetworkWithoutBlocksHasNothingToProtect() {
+    void haltedNetworkIgnoresTheWindow() {
         Scenario scenario = Scenario.running(within("12:00", "1h", "UTC"));
         scenario.network.names().forEach(scenario.network::stop);
         scenario.run(Duration.ofMinutes(1));

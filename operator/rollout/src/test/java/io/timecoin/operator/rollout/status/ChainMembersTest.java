@@ -25,7 +25,7 @@ class ChainMembersTest {
     private final FakeNetwork network = new FakeNetwork(Instant.EPOCH, Duration.ofSeconds(2));
 
     @Test
-    void everyMasternodeOfTheChainIsThereWithItsVersionAndWhetherItLives() {
+    void listsEveryMasternodeWithItsVersionAndLiveness() {
         start("gold-0", "1.10.0");
         start("others/gold-0", "1.9.0");
         start("others/gold-1", "1.10.0");
@@ -50,7 +50,7 @@ class ChainMembersTest {
     }
 
     @Test
-    void aLargeChainListsThoseWithSomethingToTellAndStaysSmall() throws Exception {
+    void largeChainListsOnlyNotableMasternodes() throws Exception {
         start("gold-0", "1.1.0");
         for (int i = 0; i < 150; i++) {
             start("others/gold-" + i, i < 3 ? "1.0.0" : "1.1.0");

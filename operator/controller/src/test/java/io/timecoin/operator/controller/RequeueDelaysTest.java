@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The requeue delay of a healthy network follows its block interval. */
-class RestTest {
+class RequeueDelaysTest {
     @ParameterizedTest
     @CsvSource({"PT1S, PT5S", "PT2S, PT10S", "PT10S, PT15S", "PT10M, PT15S"})
     void idleDelayFollowsTheBlockInterval(Duration blockInterval, Duration next) {

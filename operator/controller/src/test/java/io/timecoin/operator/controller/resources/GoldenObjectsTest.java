@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares whole objects with golden files, because an accidental change to a builder restarts every masternode. */
-class ObjectsTest {
+class GoldenObjectsTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final String NETWORK =
             """
@@ -93,7 +93,7 @@ class ObjectsTest {
     }
 
     private static String expected(String name) {
-        try (var file = ObjectsTest.class.getResourceAsStream("/objects/" + name + ".yaml")) {
+        try (var file = GoldenObjectsTest.class.getResourceAsStream("/objects/" + name + ".yaml")) {
             return new String(
                     Objects.requireNonNull(file, name).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -9,10 +9,10 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** Sends requests to a console over a raw socket, because the JDK's clients do not allow custom Host and Origin headers. */
-final class Asking {
+final class RawHttp {
     static final String LOCAL = "Host: localhost:1";
 
-    private Asking() {}
+    private RawHttp() {}
 
     record Reply(int status, String head, String text) {
         JsonNode json() throws IOException {
@@ -21,7 +21,7 @@ final class Asking {
     }
 
     /** The complete response to a request such as {@code GET /blocks}. */
-    static Reply ask(Console console, String request, String... headers) throws IOException {
+    static Reply request(Console console, String request, String... headers) throws IOException {
         try (Socket socket = open(console, request, headers)) {
             String answer =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
