@@ -17,7 +17,21 @@ import java.util.Map;
  * else is in the environment, which each revision stores, so that a rollback restores it.
  */
 public record SpecSettings(TimeNetworkSpec spec) {
-    /** Returns the variables of a pool's nodes. They override the file, and the last one of a name applies. */
+    /**
+     * Returns the variables of a pool's nodes. They override the file, and the last one of a name applies.
+     *
+     * <p>A spec field that becomes a variable goes before the pool's {@code env}, and only if it is set. For a pool
+     * field {@code keepBlocks}, that would be:
+     *
+     * {@snippet :
+     * List<EnvSetting> variables = new ArrayList<>();
+     * if (pool.keepBlocks() != null) {
+     *     variables.add(new EnvSetting(Setting.KEEP_BLOCKS.variable(), pool.keepBlocks().toString()));
+     * }
+     * variables.addAll(pool.env());
+     * return variables;
+     * }
+     */
     public List<EnvSetting> environment(MasternodePool pool) {
         return pool.env();
     }

@@ -46,4 +46,84 @@ record ContainerImage(
         layers = List.copyOf(layers);
         healthCheck = List.copyOf(healthCheck);
     }
+
+    static Builder builder(ImageReference name, String title, String commit) {
+        return new Builder(name, title, commit);
+    }
+
+    /** Builds a {@link ContainerImage}; a part that is not set is empty. */
+    static final class Builder {
+        private final ImageReference name;
+        private final String title;
+        private final String commit;
+        private Map<String, String> environment = Map.of();
+        private List<String> javaArguments = List.of();
+        private List<String> arguments = List.of();
+        private List<Integer> ports = List.of();
+        private Optional<Path> data = Optional.empty();
+        private List<Path> nativeLibraries = List.of();
+        private List<FileEntriesLayer> layers = List.of();
+        private List<String> healthCheck = List.of();
+
+        private Builder(ImageReference name, String title, String commit) {
+            this.name = name;
+            this.title = title;
+            this.commit = commit;
+        }
+
+        Builder environment(Map<String, String> environment) {
+            this.environment = environment;
+            return this;
+        }
+
+        Builder javaArguments(List<String> javaArguments) {
+            this.javaArguments = javaArguments;
+            return this;
+        }
+
+        Builder arguments(List<String> arguments) {
+            this.arguments = arguments;
+            return this;
+        }
+
+        Builder ports(List<Integer> ports) {
+            this.ports = ports;
+            return this;
+        }
+
+        Builder data(Path data) {
+            this.data = Optional.of(data);
+            return this;
+        }
+
+        Builder nativeLibraries(List<Path> nativeLibraries) {
+            this.nativeLibraries = nativeLibraries;
+            return this;
+        }
+
+        Builder layers(List<FileEntriesLayer> layers) {
+            this.layers = layers;
+            return this;
+        }
+
+        Builder healthCheck(List<String> healthCheck) {
+            this.healthCheck = healthCheck;
+            return this;
+        }
+
+        ContainerImage build() {
+            return new ContainerImage(
+                    name,
+                    title,
+                    commit,
+                    environment,
+                    javaArguments,
+                    arguments,
+                    ports,
+                    data,
+                    nativeLibraries,
+                    layers,
+                    healthCheck);
+        }
+    }
 }

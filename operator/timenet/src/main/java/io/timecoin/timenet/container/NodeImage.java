@@ -39,18 +39,15 @@ final class NodeImage {
     static ContainerImage of(
             ImageReference name, Image image, Distribution source, Optional<Path> cache)
             throws IOException {
-        return new ContainerImage(
-                name,
-                "TIME Coin masternode",
-                image.manifest().commit(),
-                image.environment(),
-                image.javaArguments(ContainerImage.FOLDER),
-                RUN,
-                PORTS,
-                Optional.of(DATA),
-                image.nativeLibraries(),
-                layers(image, source, cache),
-                List.of());
+        return ContainerImage.builder(name, "TIME Coin masternode", image.manifest().commit())
+                .environment(image.environment())
+                .javaArguments(image.javaArguments(ContainerImage.FOLDER))
+                .arguments(RUN)
+                .ports(PORTS)
+                .data(DATA)
+                .nativeLibraries(image.nativeLibraries())
+                .layers(layers(image, source, cache))
+                .build();
     }
 
     /** Orders the layers from least to most frequently changed. */

@@ -38,18 +38,13 @@ final class OperatorImage {
         cache.map(file -> ContainerImage.FOLDER.resolve(file.getFileName()))
                 .map(AotCache::reading)
                 .ifPresent(flags::addAll);
-        return new ContainerImage(
-                name,
-                "TIME Coin operator",
-                Distribution.commit(root),
-                settings,
-                program.javaArguments(ContainerImage.FOLDER, flags),
-                List.of(),
-                PORTS,
-                Optional.empty(),
-                List.of(program.cryptoLibrary()),
-                layers(program, cache),
-                List.of());
+        return ContainerImage.builder(name, "TIME Coin operator", Distribution.commit(root))
+                .environment(settings)
+                .javaArguments(program.javaArguments(ContainerImage.FOLDER, flags))
+                .ports(PORTS)
+                .nativeLibraries(List.of(program.cryptoLibrary()))
+                .layers(layers(program, cache))
+                .build();
     }
 
     /** Orders the layers from least to most frequently changed. */

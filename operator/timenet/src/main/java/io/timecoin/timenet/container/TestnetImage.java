@@ -93,21 +93,15 @@ final class TestnetImage {
                     Layers.files("cache of timenet", List.of(cache.get()), ContainerImage.FOLDER));
         }
         layers.add(manifest(node, place));
-        return new ContainerImage(
-                name,
-                "TIME Coin testnet",
-                node.manifest().commit(),
-                environment,
-                javaArguments,
-                List.of(),
-                List.of(
-                        TestnetLayout.CONSOLE_PORT,
-                        TestnetLayout.RPC_PORT,
-                        TestnetLayout.CONTROL_PORT),
-                Optional.of(TestnetLayout.STATE),
-                node.nativeLibraries(),
-                layers,
-                healthCheck);
+        return ContainerImage.builder(name, "TIME Coin testnet", node.manifest().commit())
+                .environment(environment)
+                .javaArguments(javaArguments)
+                .ports(List.of(TestnetLayout.CONSOLE_PORT, TestnetLayout.RPC_PORT, TestnetLayout.CONTROL_PORT))
+                .data(TestnetLayout.STATE)
+                .nativeLibraries(node.nativeLibraries())
+                .layers(layers)
+                .healthCheck(healthCheck)
+                .build();
     }
 
     static List<Path> jars(Path checkout) {
