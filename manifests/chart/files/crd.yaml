@@ -2622,6 +2622,11 @@ spec:
                       rollout.
                     format: date-time
                     type: string
+                  awaitedMasternodes:
+                    description: Masternodes that the rollout is waiting for.
+                    items:
+                      type: string
+                    type: array
                   baseline:
                     description: Baseline for the gates, taken once the wave is ready.
                     properties:
@@ -2662,6 +2667,12 @@ spec:
                   excused:
                     description: Masternodes that were already down when the rollout
                       started on a live network. They are not gated.
+                    items:
+                      type: string
+                    type: array
+                  failedMasternodes:
+                    description: Masternodes that caused the failure, if it is specific
+                      to some.
                     items:
                       type: string
                     type: array

@@ -202,6 +202,7 @@ class ConsoleTest {
                                                 Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
                                         .waitingFor("version: gold-01" + silent)
+                                        .awaitedMasternodes(List.of("gold-01"))
                                         .gates(
                                                 List.of(
                                                         new GateStatus("version", false, "gold-01" + silent),
@@ -211,7 +212,7 @@ class ConsoleTest {
                         .build();
         restartConsole();
 
-        JsonNode page = Asking.ask(console, "GET /rollout", LOCAL).json();
+        JsonNode page = RawHttp.request(console, "GET /rollout", LOCAL).json();
 
         assertThat(page.path("gates").findValuesAsText("waitsFor"))
                 .startsWith("gold-01 is restarting", "gold-02 does not answer", crashed);
@@ -240,6 +241,9 @@ class ConsoleTest {
                                                                 "gold-01 is not ready"),
                                                         new GateStatus("agreement", true, null)))
                                         .waitingFor("ready: gold-01 is not ready")
+                                        .awaitedMasternodes(List.of("gold-01"))
+                                        .failure("stability: gold-02: no pong from gold-00 yet")
+                                        .failedMasternodes(List.of("gold-02"))
                                         .build())
                         .build();
         restartConsole();
@@ -253,6 +257,9 @@ class ConsoleTest {
         assertThat(page.path("masternodes").findValuesAsText("state"))
                 .containsExactly("to come", "in work", "to come");
         assertThat(page.at("/masternodes/1/waitingFor").asText()).contains("gold-01 is not ready");
+        assertThat(page.path("masternodes").findParents("failure"))
+                .extracting(node -> node.path("name").asText())
+                .containsExactly("gold-02");
     }
 
     @ParameterizedTest

@@ -73,7 +73,11 @@ public record RolloutStatus(
                 @Nullable Instant abortedAt,
         @JsonPropertyDescription(
                         "Value of the annotation time-coin.io/abort that was handled, or that predates this rollout. It has no further effect.")
-                @Nullable String staleAbort) {
+                @Nullable String staleAbort,
+        @JsonPropertyDescription("Masternodes that caused the failure, if it is specific to some.")
+                List<String> failedMasternodes,
+        @JsonPropertyDescription("Masternodes that the rollout is waiting for.")
+                List<String> awaitedMasternodes) {
 
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
@@ -84,6 +88,8 @@ public record RolloutStatus(
         excused = excused == null ? List.of() : List.copyOf(excused);
         gates = gates == null ? List.of() : List.copyOf(gates);
         changes = changes == null ? List.of() : List.copyOf(changes);
+        failedMasternodes = failedMasternodes == null ? List.of() : List.copyOf(failedMasternodes);
+        awaitedMasternodes = awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
     }
 
     /** A rollout without changes, a preflight or an abort. */
@@ -143,7 +149,9 @@ public record RolloutStatus(
                 null,
                 false,
                 null,
-                null);
+                null,
+                List.of(),
+                List.of());
     }
 
     /** A rollout without gate results or a hold. */
@@ -232,7 +240,9 @@ public record RolloutStatus(
                 .preflight(preflight)
                 .onHaltedChain(onHaltedChain)
                 .abortedAt(abortedAt)
-                .staleAbort(staleAbort);
+                .staleAbort(staleAbort)
+                .failedMasternodes(failedMasternodes)
+                .awaitedMasternodes(awaitedMasternodes);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -267,6 +277,8 @@ public record RolloutStatus(
         private boolean onHaltedChain;
         private @Nullable Instant abortedAt;
         private @Nullable String staleAbort;
+        private List<String> failedMasternodes = List.of();
+        private List<String> awaitedMasternodes = List.of();
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -410,6 +422,16 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder failedMasternodes(List<String> failedMasternodes) {
+            this.failedMasternodes = failedMasternodes;
+            return this;
+        }
+
+        public Builder awaitedMasternodes(List<String> awaitedMasternodes) {
+            this.awaitedMasternodes = awaitedMasternodes;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -441,7 +463,9 @@ public record RolloutStatus(
                     preflight,
                     onHaltedChain,
                     abortedAt,
-                    staleAbort);
+                    staleAbort,
+                    failedMasternodes,
+                    awaitedMasternodes);
         }
     }
 }

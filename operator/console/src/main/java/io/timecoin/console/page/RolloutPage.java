@@ -17,7 +17,6 @@ import io.timecoin.operator.rollout.gates.GateName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Builds the rollout page, which shows the current or last rollout for each masternode. */
 final class RolloutPage {
@@ -63,18 +62,17 @@ final class RolloutPage {
 
     private static ObjectNode masternode(
             NetworkSnapshot.Node node, HealthSummary health, RolloutStatus rollout) {
-        String failure = Objects.requireNonNullElse(rollout.failure(), "");
-        String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("name", node.name())
                 .put("version", node.status().map(NodeStatus::version).orElse(""))
                 .put("commit", node.status().map(NodeStatus::commit).orElse(""))
                 .put("height", node.height())
                 .put("state", released(health.progress(node.name(), rollout)));
-        if (mentions(failure, node.name())) {
-            json.put("failure", failure);
+        if (rollout.failedMasternodes().contains(node.name())) {
+            json.put("failure", rollout.failure());
         }
-        if (mentions(waitingFor, node.name())) {
+        if (rollout.awaitedMasternodes().contains(node.name())) {
+            String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
             json.put("waitingFor", Diagnosis.explainRestart(waitingFor, health.restarting()));
         }
         return json;
@@ -98,13 +96,6 @@ final class RolloutPage {
             case DONE -> "done";
             case UNCHANGED -> "as before";
         };
-    }
-
-    /** Whether a message mentions a masternode. */
-    private static boolean mentions(String sentence, String masternode) {
-        return Pattern.compile("(?<![\\w-])" + Pattern.quote(masternode) + "(?![\\w-])")
-                .matcher(sentence)
-                .find();
     }
 
     private static void addGates(ArrayNode list, RolloutStatus rollout, List<String> restarting) {

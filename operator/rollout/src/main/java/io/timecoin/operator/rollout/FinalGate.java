@@ -6,6 +6,7 @@ import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
@@ -68,7 +69,7 @@ final class FinalGate {
 
     static Transition evaluate(ReconcileContext context) {
         if (ProgressDeadline.hasLostQuorum(context)) {
-            return new Transition.Fail(QuorumBudget.describe(context.network()));
+            return new Transition.Fail(QuorumBudget.obstacle(context.network()));
         }
         Optional<Transition> fault = RevisionFaults.find(context);
         if (fault.isPresent()) {
@@ -86,24 +87,26 @@ final class FinalGate {
         if (!sampling.isPassed()) {
             return ProgressDeadline.waitOrFail(context, gateContext, sampling.report());
         }
-        Optional<String> missing =
+        Optional<Obstacle> missing =
                 context.isRollback() ? Optional.empty() : excusedProblem(context);
         if (missing.isEmpty()) {
             return new Transition.Succeed();
         }
         context.change(next -> next.deadlineAt(null));
         return context.waitFor(
-                "masternodes down: " + missing.get() + QuorumBudget.ADVICE,
+                new Obstacle(
+                        "masternodes down: " + missing.get().message() + QuorumBudget.ADVICE,
+                        missing.get().masternodes()),
                 WaitReason.MASTERNODES_DOWN);
     }
 
     /** Returns the first problem of the excused masternodes; empty once all are back. */
-    private static Optional<String> excusedProblem(ReconcileContext context) {
+    private static Optional<Obstacle> excusedProblem(ReconcileContext context) {
         TreeSet<String> excused = new TreeSet<>(context.current().excused());
         retainGated(context, excused);
-        return Gates.evaluate(
+        return ProgressDeadline.obstacle(
+                Gates.evaluate(
                         ProgressDeadline.gateContext(context, excused, true).withoutBaseline(),
-                        EnumSet.of(GateName.VERSION, GateName.READY, GateName.HANDSHAKES))
-                .problem();
+                        EnumSet.of(GateName.VERSION, GateName.READY, GateName.HANDSHAKES)));
     }
 }

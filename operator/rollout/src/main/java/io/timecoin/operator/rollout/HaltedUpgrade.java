@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Transition;
@@ -45,7 +46,9 @@ final class HaltedUpgrade {
         context.change(next -> next.deadlineAt(null));
         return Optional.of(
                 context.waitFor(
-                        QuorumBudget.describeWithAdvice(context.network()),
+                        new Obstacle(
+                                QuorumBudget.describeWithAdvice(context.network()),
+                                QuorumBudget.votersNotLive(context.network())),
                         WaitReason.QUORUM_LOST));
     }
 

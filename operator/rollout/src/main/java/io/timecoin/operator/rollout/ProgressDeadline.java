@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
@@ -67,15 +68,15 @@ final class ProgressDeadline {
         RolloutStatus rollout = context.current();
         Optional<String> permanent = report.permanentFailure();
         if (permanent.isPresent()) {
-            return new Transition.Fail(permanent.get());
+            return new Transition.Fail(new Obstacle(permanent.get(), report.masternodes()));
         }
         if (report.isBlockedExternally() || isCatchingUp(context, report)) {
             context.change(next -> next.deadlineAt(null));
-            return context.waitFor(report.problem().orElse("others"));
+            return context.waitFor(obstacle(report).orElseGet(() -> Obstacle.of("others")));
         }
-        String problem =
-                report.problem()
-                        .orElseGet(() -> "samples: " + rollout.passes() + " passed in a row");
+        Obstacle problem =
+                obstacle(report)
+                        .orElseGet(() -> Obstacle.of("samples: " + rollout.passes() + " passed in a row"));
         if (!gateContext.isFinalGate()) {
             start(context);
         } else if (rollout.deadlineAt() == null) {
@@ -90,11 +91,16 @@ final class ProgressDeadline {
                     context.now().isBefore(blocksDeadline(context, gateContext))
                             ? report.without(GateName.BLOCKS)
                             : report;
-            return new Transition.Fail(overdue.problem().orElse(problem), report.isOnlyUnknown());
+            return new Transition.Fail(obstacle(overdue).orElse(problem), report.isOnlyUnknown());
         }
         return context.waitFor(
                 problem,
                 report.isNotAMasternode() ? WaitReason.NOT_A_MASTERNODE : WaitReason.IN_PROGRESS);
+    }
+
+    /** Returns the problem of the first gate that does not pass. */
+    static Optional<Obstacle> obstacle(GateReport report) {
+        return report.problem().map(message -> new Obstacle(message, report.masternodes()));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.plan.RolloutScope;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.Removals;
@@ -45,7 +46,7 @@ final class RemovalOrder {
     }
 
     /** Describes the removal that the rollout in progress has to outlast; empty if there is none, and in a rollback. */
-    static Optional<String> awaited(ReconcileContext context) {
+    static Optional<Obstacle> awaited(ReconcileContext context) {
         List<String> voters = droppedVoters(context);
         boolean isUrgent =
                 context.isRollback()
@@ -54,36 +55,40 @@ final class RemovalOrder {
         if (voters.isEmpty() || isUrgent || Replacements.waitForRollout(context)) {
             return Optional.empty();
         }
-        return Optional.of(describe(voters));
+        return Optional.of(removalOf(voters));
     }
 
     /** Describes the replacements that run the rollout's revision, and must join before it can be checked. */
-    static Optional<String> joiningCanaries(ReconcileContext context) {
+    static Optional<Obstacle> joiningCanaries(ReconcileContext context) {
         List<String> names = Replacements.onChange(context).stream().map(Masternode::name).toList();
         return names.isEmpty() || context.isRollback()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s to join, which the condition Scaled explains"
-                                .formatted(MessageText.abbreviate(names)));
+                        new Obstacle(
+                                "%s to join, which the condition Scaled explains"
+                                        .formatted(MessageText.abbreviate(names)),
+                                names));
     }
 
     /** Describes the deregistrations that use up the budget, even in a rollback. */
-    static Optional<String> underWay(ReconcileContext context) {
+    static Optional<Obstacle> underWay(ReconcileContext context) {
         return context
                 .network()
                 .masternodes(one -> Removals.isUnderWay(context.input(), one))
                 .stream()
                 .findFirst()
-                .map(one -> describe(List.of(one.name())));
+                .map(one -> removalOf(List.of(one.name())));
     }
 
-    private static String describe(List<String> voters) {
-        return "the removal of %s, which the condition Scaled explains"
-                .formatted(MessageText.abbreviate(voters));
+    private static Obstacle removalOf(List<String> voters) {
+        return new Obstacle(
+                "the removal of %s, which the condition Scaled explains"
+                        .formatted(MessageText.abbreviate(voters)),
+                voters);
     }
 
     /** Like {@link #awaited}, but only while the removal makes progress, or has yet to begin. */
-    static Optional<String> goesFirst(ReconcileContext context) {
+    static Optional<Obstacle> goesFirst(ReconcileContext context) {
         ReconcileInput input = context.input();
         Duration patience =
                 input.blockInterval()

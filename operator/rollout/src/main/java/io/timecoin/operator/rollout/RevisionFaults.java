@@ -4,6 +4,7 @@ import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.plan.RolloutScope;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Replacements;
 import io.timecoin.operator.rollout.reconcile.Scopes;
@@ -21,6 +22,7 @@ final class RevisionFaults {
         return context.isRollback()
                 ? Optional.empty()
                 : mixedBuilds(context)
+                        .map(Obstacle::of)
                         .or(() -> failedReplacement(context))
                         .map(Transition.Fail::new);
     }
@@ -43,11 +45,15 @@ final class RevisionFaults {
     }
 
     /** A joining masternode is in no wave, and its sync has no deadline; but it must start and connect. */
-    private static Optional<String> failedReplacement(ReconcileContext context) {
+    private static Optional<Obstacle> failedReplacement(ReconcileContext context) {
         Duration deadline = context.input().spec().rollout().progressDeadline().duration();
         return Replacements.onChange(context).stream()
                 .filter(one -> one.runs(context.target().id()))
-                .flatMap(one -> crashLoop(one).or(() -> isolation(one, deadline)).stream())
+                .flatMap(one ->
+                        crashLoop(one)
+                                .or(() -> isolation(one, deadline))
+                                .map(message -> Obstacle.of(message, one.name()))
+                                .stream())
                 .findFirst();
     }
 

@@ -26,7 +26,7 @@ final class RolloutEnd {
 
     static Transition complete(ReconcileContext context) {
         RolloutStatus rollout = context.current();
-        context.change(next -> next.failure(null));
+        context.change(next -> next.failure(null).failedMasternodes(List.of()));
         end(context, RolloutStep.COMPLETE, RolloutOutcome.COMPLETE);
         context.stable(Revision.of(rollout.revision(), rollout.image()));
         context.emit(
@@ -59,6 +59,7 @@ final class RolloutEnd {
                 next.step(step)
                         .upgrading(List.of())
                         .waitingFor(null)
+                        .awaitedMasternodes(List.of())
                         .passes(0)
                         .sampledAt(null)
                         .baseline(null)

@@ -7,11 +7,13 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Handles a failed rollout (rollouts.md, When it fails).
@@ -29,13 +31,14 @@ final class RolloutFailureHandler {
 
     static Transition handle(ReconcileContext context, Transition.Fail fail) {
         return context.isRollback()
-                ? handleRollback(context, fail.reason())
+                ? handleRollback(context, fail.cause())
                 : handleRollout(context, fail);
     }
 
     private static Transition handleRollout(ReconcileContext context, Transition.Fail fail) {
         RolloutStatus rollout = context.current();
-        context.change(next -> next.failure(fail.reason()));
+        Obstacle cause = fail.cause();
+        context.change(next -> next.failure(cause.message()).failedMasternodes(cause.masternodes()));
         context.fail(rollout.revision());
         String where =
                 rollout.wave() == 0
@@ -43,7 +46,7 @@ final class RolloutFailureHandler {
                         : "in wave %d of %d".formatted(rollout.wave(), rollout.waves());
         context.emit(
                 EventReason.ROLLOUT_FAILED,
-                "%s failed %s: %s".formatted(RolloutText.change(rollout), where, fail.reason()));
+                "%s failed %s: %s".formatted(RolloutText.change(rollout), where, cause.message()));
         boolean canReturn =
                 context.stable()
                         .filter(stable -> !stable.id().equals(rollout.revision()))
@@ -89,10 +92,17 @@ final class RolloutFailureHandler {
                         .completedAt(null));
     }
 
-    private static Transition handleRollback(ReconcileContext context, String reason) {
+    private static Transition handleRollback(ReconcileContext context, Obstacle cause) {
+        String reason = cause.message();
         String image = context.target().image();
         String both = context.current().failure() + "; then the rollback failed: " + reason;
-        context.change(next -> next.failure(both));
+        List<String> failed =
+                Stream.concat(
+                                context.current().failedMasternodes().stream(),
+                                cause.masternodes().stream())
+                        .distinct()
+                        .toList();
+        context.change(next -> next.failure(both).failedMasternodes(failed));
         RolloutEnd.end(context, RolloutStep.FAILED, RolloutOutcome.FAILED);
         context.emit(
                 EventReason.ROLLBACK_FAILED,

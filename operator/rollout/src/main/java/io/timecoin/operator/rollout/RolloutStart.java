@@ -115,7 +115,7 @@ final class RolloutStart {
     static Transition decideStrategy(ReconcileContext context) {
         boolean needsNoBlocks = needsNoBlocks(context);
         if (!needsNoBlocks && context.input().chain().liveness() == ChainLiveness.DOUBTFUL) {
-            return context.waitFor(QuorumBudget.describe(context.network()));
+            return context.waitFor(QuorumBudget.obstacle(context.network()));
         }
         if (needsNoBlocks) {
             Preflight.skip(context, "the chain has halted");

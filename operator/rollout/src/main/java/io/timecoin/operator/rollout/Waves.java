@@ -10,6 +10,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -42,7 +43,7 @@ final class Waves {
 
     static Transition evaluate(ReconcileContext context) {
         if (ProgressDeadline.hasLostQuorum(context)) {
-            return new Transition.Fail(QuorumBudget.describe(context.network()));
+            return new Transition.Fail(QuorumBudget.obstacle(context.network()));
         }
         Optional<Transition> fault = RevisionFaults.find(context);
         if (fault.isPresent()) {
@@ -97,7 +98,8 @@ final class Waves {
                                 MessageText.abbreviate(first),
                                 context.target().image(),
                                 QuorumBudget.describe(context.network())));
-        return context.waitFor("start of the wave with " + MessageText.abbreviate(first));
+        return context.waitFor(
+                new Obstacle("start of the wave with " + MessageText.abbreviate(first), first));
     }
 
     /** Records a wave. An excused masternode that is live again is gated like any other. */
@@ -171,13 +173,16 @@ final class Waves {
         List<Masternode> wanted = notHeldByRemoval(context, pending);
         List<Masternode> now = protect ? QuorumBudget.allowed(context, wanted) : wanted;
         if (now.isEmpty()) {
+            String next = pending.getFirst().name();
             return QuorumBudget.isBlockDue(context) && !wanted.isEmpty()
-                    ? context.waitFor("next block: then " + pending.getFirst().name())
+                    ? context.waitFor(Obstacle.of("next block: then " + next, next))
                     : waitForBudget(context);
         }
-        String names = MessageText.abbreviate(now.stream().map(Masternode::name).toList());
+        List<String> names = now.stream().map(Masternode::name).toList();
+        String listed = MessageText.abbreviate(names);
         if (ProgressDeadline.isExpired(context)) {
-            return new Transition.Fail("version: " + names + " did not accept the revision");
+            return new Transition.Fail(
+                    new Obstacle("version: " + listed + " did not accept the revision", names));
         }
         ProgressDeadline.start(context);
         String target = context.target().id();
@@ -185,7 +190,8 @@ final class Waves {
                 context.addAction(
                         new Action.Assign(
                                 one.name(), target, skipsGracefulShutdown(context, one))));
-        return context.waitFor((context.stable().isEmpty() ? "start of " : "restart of ") + names);
+        String what = context.stable().isEmpty() ? "start of " : "restart of ";
+        return context.waitFor(new Obstacle(what + listed, names));
     }
 
     /**
@@ -244,7 +250,9 @@ final class Waves {
         if (awaited.isPresent()) {
             ProgressDeadline.start(context);
             return context.waitFor(
-                    awaited.get() + " to be ready, before the only ready RPC node restarts");
+                    Obstacle.of(
+                            awaited.get() + " to be ready, before the only ready RPC node restarts",
+                            awaited.get()));
         }
         Optional<Transition> held = CanaryHold.afterGates(context, gateContext);
         if (held.isPresent()) {
@@ -313,24 +321,29 @@ final class Waves {
         String first = waiting.getFirst();
         String reason =
                 context.network().find(first).flatMap(context.network()::waitsToStop).orElse("");
-        return context.waitFor("%s to stop, which it delays %s".formatted(first, reason));
+        return context.waitFor(
+                Obstacle.of("%s to stop, which it delays %s".formatted(first, reason), first));
     }
 
     /** Waits because the disruption budget is used up, or reserved for a removal. */
     private static Transition waitForBudget(ReconcileContext context) {
+        Network network = context.network();
         return waitForOthers(
                 context,
                 RemovalOrder.awaited(context)
                         .or(() -> RemovalOrder.underWay(context))
                         .or(() -> RemovalOrder.joiningCanaries(context))
-                        .orElseGet(() -> QuorumBudget.describeShortage(context.network())));
+                        .orElseGet(() ->
+                                new Obstacle(
+                                        QuorumBudget.describeShortage(network),
+                                        QuorumBudget.votersNotLive(network))));
     }
 
     /**
      * Waits between waves. The wait has a deadline only if an upgraded masternode is not live; the failure of another one
      * is not the revision's fault.
      */
-    private static Transition waitForOthers(ReconcileContext context, String what) {
+    private static Transition waitForOthers(ReconcileContext context, Obstacle what) {
         String target = context.target().id();
         Network network = context.network();
         boolean ownFault =
@@ -344,9 +357,9 @@ final class Waves {
             return context.waitFor(what);
         }
         if (ProgressDeadline.isExpired(context)) {
-            return new Transition.Fail(QuorumBudget.describe(network));
+            return new Transition.Fail(QuorumBudget.obstacle(network));
         }
         ProgressDeadline.start(context);
-        return context.waitFor(QuorumBudget.describe(network));
+        return context.waitFor(QuorumBudget.obstacle(network));
     }
 }

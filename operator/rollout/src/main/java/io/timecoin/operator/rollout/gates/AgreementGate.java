@@ -44,7 +44,8 @@ final class AgreementGate implements Gate {
         boolean common = false;
         for (List<ReportedBlock> shown : byHeight.values()) {
             common |= shown.size() == answers;
-            Verdict verdict = GateContext.worst(shown, other -> compare(shown.getFirst(), other));
+            ReportedBlock first = shown.getFirst();
+            Verdict verdict = GateContext.worst(shown, other -> compare(first, other).about(first.by(), other.by()));
             if (verdict instanceof Verdict.Fail fail && fail.permanent()) {
                 return verdict;
             }

@@ -148,7 +148,7 @@ public record GateContext(
 
     /** Applies a check to each checked masternode, and returns the worst verdict. */
     Verdict checkEach(Function<Masternode, Verdict> gate) {
-        return worst(members(), gate);
+        return worst(members(), one -> gate.apply(one).about(one.name()));
     }
 
     /** Like {@link #checkEach}, for the masternodes' statuses; a missing status gives an unknown verdict. */

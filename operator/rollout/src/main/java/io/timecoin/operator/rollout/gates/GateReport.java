@@ -42,8 +42,15 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
 
     /** Describes the first permanent failure, if any. */
     public Optional<String> permanentFailure() {
-        return firstProblem(verdict -> verdict instanceof Verdict.Fail fail && fail.permanent())
-                .map(GateReport::describe);
+        return firstPermanent().map(GateReport::describe);
+    }
+
+    /** Returns the masternodes that cause the {@link #permanentFailure}, or else the {@link #problem}. */
+    public List<String> masternodes() {
+        return firstPermanent()
+                .or(this::worst)
+                .map(gate -> gate.getValue().masternodes())
+                .orElse(List.of());
     }
 
     /** Whether some gates do not pass, but none is known to fail. */
@@ -72,6 +79,10 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
         return worst().map(Map.Entry::getValue)
                 .filter(GateReport::indicatesNoMasternode)
                 .isPresent();
+    }
+
+    private Optional<Map.Entry<GateName, Verdict>> firstPermanent() {
+        return firstProblem(verdict -> verdict instanceof Verdict.Fail fail && fail.permanent());
     }
 
     private Optional<Map.Entry<GateName, Verdict>> worst() {

@@ -26,7 +26,8 @@ final class MembershipGate implements Gate {
         if (counted < mesh.size()) {
             return Verdict.fail(
                     "%s counts %d active masternodes, expected %d"
-                            .formatted(first.get().name(), counted, mesh.size()));
+                            .formatted(first.get().name(), counted, mesh.size()))
+                    .about(first.get().name());
         }
         return GateContext.worst(
                 mesh,
@@ -39,7 +40,8 @@ final class MembershipGate implements Gate {
                                         context.network().isShared()
                                                 ? new Verdict.Blocked(message)
                                                 : Verdict.fail(message))
-                                .orElse(Verdict.pass()));
+                                .orElse(Verdict.pass())
+                                .about(other.name(), first.get().name()));
     }
 
     private static Optional<Integer> active(GateContext context, Masternode masternode) {

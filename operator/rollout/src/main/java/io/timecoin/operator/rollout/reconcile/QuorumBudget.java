@@ -69,14 +69,25 @@ public final class QuorumBudget {
                                 context.now(), head.plus(context.input().blockInterval())));
     }
 
+    /** Returns the state of the quorum as an obstacle, which the own voters that are not live cause. */
+    public static Obstacle obstacle(Network network) {
+        return new Obstacle(describe(network), votersNotLive(network));
+    }
+
+    /** Returns the names of the own voters that are not live. */
+    public static List<String> votersNotLive(Network network) {
+        return notLive(network).map(Masternode::name).toList();
+    }
+
+    private static Stream<Masternode> notLive(Network network) {
+        return network.masternodes(one -> network.isVoter(one) && !network.isLive(one)).stream();
+    }
+
     /** Describes the quorum, such as {@code quorum: 3 of 4 masternodes live, needs 3; gold-1 (down)}. */
     public static String describe(Network network) {
         List<String> others =
                 Stream.concat(
-                                network
-                                        .masternodes(
-                                                one -> network.isVoter(one) && !network.isLive(one))
-                                        .stream()
+                                notLive(network)
                                         .map(one ->
                                                 one.name() + " " + describe(network.liveness(one))),
                                 network.externalVoters().stream()

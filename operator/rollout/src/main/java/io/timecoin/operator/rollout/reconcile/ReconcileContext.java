@@ -279,8 +279,16 @@ public final class ReconcileContext {
     }
 
     public Transition waitFor(String what, WaitReason reason) {
+        return waitFor(Obstacle.of(what), reason);
+    }
+
+    public Transition waitFor(Obstacle what) {
+        return waitFor(what, WaitReason.IN_PROGRESS);
+    }
+
+    public Transition waitFor(Obstacle what, WaitReason reason) {
         waitReason = reason;
-        change(next -> next.waitingFor(what));
+        change(next -> next.waitingFor(what.message()).awaitedMasternodes(what.masternodes()));
         return new Transition.Wait();
     }
 

@@ -25,12 +25,17 @@ public sealed interface Transition {
     /**
      * Fails the rollout or rollback.
      *
-     * @param reason the gate, the masternode, and the measured and expected values
+     * @param cause the gate, the masternode, and the measured and expected values
      * @param onlyUnknown whether no fault is known, and the operator only could not observe the masternodes
      */
-    record Fail(String reason, boolean onlyUnknown) implements Transition {
+    record Fail(Obstacle cause, boolean onlyUnknown) implements Transition {
+        public Fail(Obstacle cause) {
+            this(cause, false);
+        }
+
+        /** A failure that is specific to no masternode. */
         public Fail(String reason) {
-            this(reason, false);
+            this(Obstacle.of(reason));
         }
     }
 }

@@ -13,6 +13,7 @@ class AgreementGateTest extends GateFixture {
         assertFailsPermanently(
                 "agreement: fork at height %d: gold-0 has block block-%s, silver-0 has another-"
                         .formatted(height(), Long.toString(height()).substring(0, 2)));
+        assertBlames("gold-0", "silver-0");
     }
 
     @Test

@@ -70,6 +70,10 @@ abstract class GateFixture {
         assertThat(evaluate().isOnlyUnknown()).isFalse();
     }
 
+    void assertBlames(String... names) {
+        assertThat(evaluate().masternodes()).containsExactlyInAnyOrder(names);
+    }
+
     void assertFailsPermanently(String problem) {
         assertThat(evaluate().permanentFailure()).contains(problem);
     }

@@ -14,6 +14,7 @@ class HandshakesGateTest extends GateFixture {
         disconnect("gold-0", "silver-0");
 
         assertFails("handshakes: gold-0: 2 of 3 peers, none with silver-0");
+        assertBlames("gold-0");
     }
 
     @Test

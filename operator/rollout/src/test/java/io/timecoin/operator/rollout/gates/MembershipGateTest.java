@@ -10,6 +10,7 @@ class MembershipGateTest extends GateFixture {
                 "silver-0", status -> status.withObject("/consensus").put("activeMasternodes", 3));
 
         assertFails("membership: silver-0 counts 3 active masternodes, gold-0 counts 4");
+        assertBlames("silver-0", "gold-0");
     }
 
     @Test

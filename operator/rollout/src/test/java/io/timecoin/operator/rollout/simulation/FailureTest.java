@@ -45,6 +45,8 @@ class FailureTest {
         scenario.upgrade("time-node:1.0.1", behaviour).runUntil(RolloutStep.ROLLED_BACK);
 
         assertThat(scenario.rollout().failure()).contains(reason);
+        assertThat(scenario.rollout().failedMasternodes()).containsExactly("free-0");
+        assertThat(scenario.rollout().awaitedMasternodes()).isEmpty();
         assertThat(scenario.status().phase()).isEqualTo(Phase.RUNNING);
         assertThat(scenario.status().version()).isEqualTo("1.0.0");
         assertThat(scenario.status().failedRevision()).isEqualTo(Revision.of(scenario.spec()).id());

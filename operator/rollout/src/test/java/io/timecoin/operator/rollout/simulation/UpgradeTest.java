@@ -296,6 +296,7 @@ class UpgradeTest {
         assertThat(scenario.rollout().waitingFor())
                 .isEqualTo(
                         "quorum: 3 of 4 masternodes live, needs 3; gold-0 (down); bring them back, remove them from the spec, or abort if the change keeps them down");
+        assertThat(scenario.rollout().awaitedMasternodes()).containsExactly("gold-0");
         assertThat(assigned(scenario, scenario.spec())).containsOnly("gold-0");
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
     }
