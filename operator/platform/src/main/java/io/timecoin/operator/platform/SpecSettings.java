@@ -23,14 +23,14 @@ public record SpecSettings(TimeNetworkSpec spec) {
      * <p>A spec field that becomes a variable goes before the pool's {@code env}, and only if it is set. For a pool
      * field {@code keepBlocks}, that would be:
      *
-     * {@snippet :
+     * <pre>{@code
      * List<EnvSetting> variables = new ArrayList<>();
      * if (pool.keepBlocks() != null) {
      *     variables.add(new EnvSetting(Setting.KEEP_BLOCKS.variable(), pool.keepBlocks().toString()));
      * }
      * variables.addAll(pool.env());
      * return variables;
-     * }
+     * }</pre>
      */
     public List<EnvSetting> environment(MasternodePool pool) {
         return pool.env();
