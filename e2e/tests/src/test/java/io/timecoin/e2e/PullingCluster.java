@@ -34,7 +34,8 @@ final class PullingCluster implements AutoCloseable {
             assumeTrue(Command.isThere(program), "no " + program + " in PATH");
         }
         assumeTrue(
-                new RunningCommand(new ProcessBuilder("docker", "version")).finish().exitCode() == 0,
+                new RunningCommand(new ProcessBuilder("docker", "version")).finish().exitCode()
+                        == 0,
                 "no Docker daemon answers; see e2e/tests/README.md");
         Command.run("docker", "network", "create", name);
     }

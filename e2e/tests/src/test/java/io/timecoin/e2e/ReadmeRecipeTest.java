@@ -56,7 +56,9 @@ class ReadmeRecipeTest {
             }
 
             assertThat(lastOutput).containsPattern("(?m)^testnet +Running ");
-            shell("kubectl -n time-system rollout status deployment/time-operator --timeout=5m", user);
+            shell(
+                    "kubectl -n time-system rollout status deployment/time-operator --timeout=5m",
+                    user);
             assertThat(runningImages("time-system", user))
                     .containsOnly(pushedImage(registry, "time-operator"));
             assertThat(runningImages("default", user))

@@ -78,7 +78,9 @@ class ScreenshotsTest {
     private static boolean isLateInWave(Page page) {
         return page.locator(".node.good").count() == 3
                 && page.locator(".node.busy").count() == 2
-                && page.locator(".gates li:not(.holds) b").allInnerTexts().equals(List.of("stability"));
+                && page.locator(".gates li:not(.holds) b")
+                        .allInnerTexts()
+                        .equals(List.of("stability"));
     }
 
     /** Captures the page from its top to the end of an element. */

@@ -96,7 +96,8 @@ class ConsoleAccessTest {
                 .isEqualTo(403);
         assertThat(network.changes).isEmpty();
 
-        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key).status()).isEqualTo(202);
+        assertThat(RawHttp.request(console, "POST /rollout/pause", LOCAL, key).status())
+                .isEqualTo(202);
         assertThat(network.changes).containsExactly(NetworkChange.PAUSE);
     }
 

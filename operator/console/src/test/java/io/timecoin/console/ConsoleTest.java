@@ -205,8 +205,14 @@ class ConsoleTest {
                                         .awaitedMasternodes(List.of("gold-01"))
                                         .gates(
                                                 List.of(
-                                                        new GateStatus("version", false, "gold-01" + silent),
-                                                        new GateStatus("handshakes", false, "gold-02 does not answer"),
+                                                        new GateStatus(
+                                                                "version",
+                                                                false,
+                                                                "gold-01" + silent),
+                                                        new GateStatus(
+                                                                "handshakes",
+                                                                false,
+                                                                "gold-02 does not answer"),
                                                         new GateStatus("ready", false, crashed)))
                                         .build())
                         .build();

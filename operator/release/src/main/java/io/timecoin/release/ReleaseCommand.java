@@ -63,7 +63,10 @@ final class ReleaseCommand implements Callable<Integer> {
             names = "--base",
             paramLabel = "IMAGE",
             defaultValue = ContainerBuild.DEFAULT_BASE,
-            description = "The Java 25 base image. Default: TIMENET_BASE_IMAGE, or " + ContainerBuild.JAVA + ".")
+            description =
+                    "The Java 25 base image. Default: TIMENET_BASE_IMAGE, or "
+                            + ContainerBuild.JAVA
+                            + ".")
     private String base = "";
 
     @Option(

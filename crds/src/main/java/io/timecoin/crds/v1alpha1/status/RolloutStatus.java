@@ -89,7 +89,8 @@ public record RolloutStatus(
         gates = gates == null ? List.of() : List.copyOf(gates);
         changes = changes == null ? List.of() : List.copyOf(changes);
         failedMasternodes = failedMasternodes == null ? List.of() : List.copyOf(failedMasternodes);
-        awaitedMasternodes = awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
+        awaitedMasternodes =
+                awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
     }
 
     /** A rollout without changes, a preflight or an abort. */

@@ -43,7 +43,8 @@ public final class VirtualNode implements Endpoint {
     private Duration clockSkew = Duration.ZERO;
 
     /** Each turns a message for a connection into those that are sent instead. */
-    private final List<BiFunction<Message, ConnectionId, List<Message>>> tamperers = new ArrayList<>();
+    private final List<BiFunction<Message, ConnectionId, List<Message>>> tamperers =
+            new ArrayList<>();
 
     private Optional<SoftwareFault> softwareFault = Optional.empty();
     private Consumer<ShutdownReason> whenStopped = _ -> {};
@@ -342,7 +343,10 @@ public final class VirtualNode implements Endpoint {
         for (ConnectionId connection : to) {
             List<Message> outgoing = List.of(message);
             for (var tamperer : tamperers) {
-                outgoing = outgoing.stream().flatMap(one -> tamperer.apply(one, connection).stream()).toList();
+                outgoing =
+                        outgoing.stream()
+                                .flatMap(one -> tamperer.apply(one, connection).stream())
+                                .toList();
             }
             outgoing.forEach(one -> network.links().send(this, connection, one));
         }

@@ -66,9 +66,8 @@ final class DialTargets {
         Predicate<DialTarget> dialled =
                 target -> session.isOutbound() && target.address().equals(session.remote);
         Optional<NodeId> node = session.nodeId();
-        return all()
-                .filter(target ->
-                        dialled.test(target) || node.filter(target::belongsTo).isPresent());
+        return all().filter(target ->
+                dialled.test(target) || node.filter(target::belongsTo).isPresent());
     }
 
     /** Returns the reason of the first configured peer that refused its last dial. */
@@ -101,8 +100,7 @@ final class DialTargets {
     /** Whether the node is not connected, and its connection or a dial has failed. */
     boolean isDown(NodeId node) {
         return !connected.test(node)
-                && all()
-                        .anyMatch(target -> target.isFailing && target.belongsTo(node));
+                && all().anyMatch(target -> target.isFailing && target.belongsTo(node));
     }
 
     boolean hasConfigured() {

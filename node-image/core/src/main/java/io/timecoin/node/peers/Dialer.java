@@ -100,7 +100,9 @@ final class Dialer {
 
     /** Queues the address when its dial timer fires. */
     void onDue(PeerAddress address) {
-        targets.find(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
+        targets.find(address)
+                .filter(target -> target.state == State.WAITING)
+                .ifPresent(this::enqueue);
     }
 
     /** Dials as many queued addresses as the window has room for; called at the end of each step. */

@@ -55,8 +55,12 @@ final class KnownPeers {
     void restore(List<KnownPeer> saved, PeerAddressBook book) {
         for (KnownPeer peer : saved) {
             book.onSaved(peer.address(), peer.id());
-            // The file does not say whether a node's only address was verified, so it counts as such.
-            addresses.merge(peer.id(), Addresses.verified(peer.address()), (first, _) -> first.withAnnounced(peer.address()));
+            // The file does not say whether a node's only address was verified, so it counts as
+            // such.
+            addresses.merge(
+                    peer.id(),
+                    Addresses.verified(peer.address()),
+                    (first, _) -> first.withAnnounced(peer.address()));
         }
     }
 
@@ -90,7 +94,8 @@ final class KnownPeers {
                 addresses.keySet().stream().filter(id -> !members.contains(id)).toList();
         others.reversed().stream().skip(KnownPeer.MAX_NON_VOTERS).forEach(addresses::remove);
         List<KnownPeer> peers = new ArrayList<>();
-        addresses.forEach((id, known) -> known.toList().forEach(at -> peers.add(new KnownPeer(id, at))));
+        addresses.forEach(
+                (id, known) -> known.toList().forEach(at -> peers.add(new KnownPeer(id, at))));
         out.add(new PeerEffect.SaveAddresses(List.copyOf(peers)));
     }
 }

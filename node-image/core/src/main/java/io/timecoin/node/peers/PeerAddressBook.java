@@ -54,7 +54,8 @@ final class PeerAddressBook {
     /** Records a node's signed address, replacing its other addresses and resetting the failure count. */
     void onAnnounced(PeerAddress address, NodeId member) {
         entries.values()
-                .removeIf(entry -> entry.id().equals(Optional.of(member)) && !entry.address().equals(address));
+                .removeIf(entry ->
+                        entry.id().equals(Optional.of(member)) && !entry.address().equals(address));
         onSaved(address, member);
     }
 

@@ -85,7 +85,8 @@ class KnownPeersTest {
         table.pass(Duration.ofSeconds(1));
         table.step(new PeerEvent.DialFailed(table.dials().getFirst(), "refused"));
         table.pass(Duration.ofSeconds(1));
-        assertThat(table.dials()).containsExactlyInAnyOrder(verified.address(), at("announced").address());
+        assertThat(table.dials())
+                .containsExactlyInAnyOrder(verified.address(), at("announced").address());
 
         actors.dialIn(table, announcing("another"));
         assertThat(saved()).containsExactly(verified, at("another"));

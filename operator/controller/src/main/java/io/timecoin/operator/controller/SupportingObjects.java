@@ -117,8 +117,7 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         long identities =
                 members.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
         long sets = cluster.all(StatefulSet.class).stream().filter(set -> !isRpcNode(set)).count();
-        return new Quorum(voters)
-                .minAvailable((int) Math.max(Math.min(voters, identities), sets));
+        return new Quorum(voters).minAvailable((int) Math.max(Math.min(voters, identities), sets));
     }
 
     /** The operator may not delete a budget, so one that outlives its pool is set to protect nothing. */

@@ -44,7 +44,9 @@ public final class Preflight {
         if (known == null) {
             return start(context);
         }
-        return known.step() == PreflightStep.RUNNING ? evaluateResults(context, known) : Optional.empty();
+        return known.step() == PreflightStep.RUNNING
+                ? evaluateResults(context, known)
+                : Optional.empty();
     }
 
     /** Ends a running preflight without a verdict. */
@@ -90,7 +92,8 @@ public final class Preflight {
                 .toList();
     }
 
-    private static Optional<Transition> evaluateResults(ReconcileContext context, PreflightStatus running) {
+    private static Optional<Transition> evaluateResults(
+            ReconcileContext context, PreflightStatus running) {
         Map<String, PreflightResult> results = context.input().preflight().orElse(Map.of());
         List<String> pending = new ArrayList<>();
         List<String> skipped = new ArrayList<>();

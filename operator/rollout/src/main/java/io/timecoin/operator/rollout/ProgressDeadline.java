@@ -76,7 +76,8 @@ final class ProgressDeadline {
         }
         Obstacle problem =
                 obstacle(report)
-                        .orElseGet(() -> Obstacle.of("samples: " + rollout.passes() + " passed in a row"));
+                        .orElseGet(() ->
+                                Obstacle.of("samples: " + rollout.passes() + " passed in a row"));
         if (!gateContext.isFinalGate()) {
             start(context);
         } else if (rollout.deadlineAt() == null) {

@@ -38,7 +38,8 @@ final class RolloutFailureHandler {
     private static Transition handleRollout(ReconcileContext context, Transition.Fail fail) {
         RolloutStatus rollout = context.current();
         Obstacle cause = fail.cause();
-        context.change(next -> next.failure(cause.message()).failedMasternodes(cause.masternodes()));
+        context.change(
+                next -> next.failure(cause.message()).failedMasternodes(cause.masternodes()));
         context.fail(rollout.revision());
         String where =
                 rollout.wave() == 0

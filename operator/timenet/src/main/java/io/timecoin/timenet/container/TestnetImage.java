@@ -96,7 +96,11 @@ final class TestnetImage {
         return ContainerImage.builder(name, "TIME Coin testnet", node.manifest().commit())
                 .environment(environment)
                 .javaArguments(javaArguments)
-                .ports(List.of(TestnetLayout.CONSOLE_PORT, TestnetLayout.RPC_PORT, TestnetLayout.CONTROL_PORT))
+                .ports(
+                        List.of(
+                                TestnetLayout.CONSOLE_PORT,
+                                TestnetLayout.RPC_PORT,
+                                TestnetLayout.CONTROL_PORT))
                 .data(TestnetLayout.STATE)
                 .nativeLibraries(node.nativeLibraries())
                 .layers(layers)

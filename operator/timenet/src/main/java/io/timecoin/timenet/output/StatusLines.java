@@ -44,7 +44,8 @@ public final class StatusLines {
                         // The spec of a joined chain does not have its block interval.
                         .filter(_ -> chain.join() == null)
                         .map(ChainStatus::lastBlockTime)
-                        .map(head -> Duration.between(now, head.plus(chain.blockInterval().duration())))
+                        .map(head ->
+                                Duration.between(now, head.plus(chain.blockInterval().duration())))
                         .filter(wait -> wait.compareTo(NOTABLE_WAIT) > 0)
                         .map(wait -> Math.ceilDiv(wait.toSeconds(), 60))
                         .map(minutes -> ", next block due in " + minutes + " min")

@@ -60,9 +60,12 @@ class WaitingLinesTest {
 
     @Test
     void theProgressLineDoesNotGuessTheIntervalOfAJoinedChain() {
-        ChainSpec joined = chain("{network: Testnet, join: {genesisHash: ab, trusted: {height: 1, hash: cd}}}");
+        ChainSpec joined =
+                chain(
+                        "{network: Testnet, join: {genesisHash: ab, trusted: {height: 1, hash: cd}}}");
 
-        assertThat(StatusLines.progress(4, 4, status("AsExpected", 0), joined, FRIDAY)).endsWith("height 6");
+        assertThat(StatusLines.progress(4, 4, status("AsExpected", 0), joined, FRIDAY))
+                .endsWith("height 6");
     }
 
     private static ChainSpec chain(String chain) {

@@ -13,8 +13,7 @@ import java.util.Optional;
  * and genesis bind the proof to these nodes and this network. On an encrypted connection it includes the channel
  * binding, which differs between the two sessions of a man in the middle. All parts but the first have a fixed length.
  */
-record HandshakeProof(
-        NodeHello dialer, NodeHello acceptor, Hash genesis, Optional<Bytes> binding) {
+record HandshakeProof(NodeHello dialer, NodeHello acceptor, Hash genesis, Optional<Bytes> binding) {
     private static final Bytes DOMAIN = Bytes.utf8("TIMECOIN_HANDSHAKE:");
     private static final Bytes DIALER = Bytes.of((byte) 'D');
     private static final Bytes ACCEPTOR = Bytes.of((byte) 'A');

@@ -45,7 +45,9 @@ final class AgreementGate implements Gate {
         for (List<ReportedBlock> shown : byHeight.values()) {
             common |= shown.size() == answers;
             ReportedBlock first = shown.getFirst();
-            Verdict verdict = GateContext.worst(shown, other -> compare(first, other).about(first.by(), other.by()));
+            Verdict verdict =
+                    GateContext.worst(
+                            shown, other -> compare(first, other).about(first.by(), other.by()));
             if (verdict instanceof Verdict.Fail fail && fail.permanent()) {
                 return verdict;
             }

@@ -25,8 +25,8 @@ final class MembershipGate implements Gate {
         int counted = active(context, first.get()).orElse(0);
         if (counted < mesh.size()) {
             return Verdict.fail(
-                    "%s counts %d active masternodes, expected %d"
-                            .formatted(first.get().name(), counted, mesh.size()))
+                            "%s counts %d active masternodes, expected %d"
+                                    .formatted(first.get().name(), counted, mesh.size()))
                     .about(first.get().name());
         }
         return GateContext.worst(

@@ -51,7 +51,8 @@ class UpgradeTest {
         Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
 
         scenario.runUntil(
-                Duration.ofMinutes(5), _ -> scenario.eventMessages(EventReason.WAVE_PASSED).size() == 5);
+                Duration.ofMinutes(5),
+                _ -> scenario.eventMessages(EventReason.WAVE_PASSED).size() == 5);
 
         assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(scenario.rollout().image()).isEqualTo("time-node:1.0.1");

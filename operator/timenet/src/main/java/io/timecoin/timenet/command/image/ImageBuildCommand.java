@@ -74,7 +74,10 @@ public final class ImageBuildCommand implements Callable<Integer> {
             names = "--base",
             paramLabel = "IMAGE",
             defaultValue = ContainerBuild.DEFAULT_BASE,
-            description = "The Java 25 base image for pushed images. Default: TIMENET_BASE_IMAGE, or " + ContainerBuild.JAVA + ".")
+            description =
+                    "The Java 25 base image for pushed images. Default: TIMENET_BASE_IMAGE, or "
+                            + ContainerBuild.JAVA
+                            + ".")
     private String base = "";
 
     public ImageBuildCommand(CliContext context) {

@@ -198,7 +198,13 @@ public final class NetworkWait {
             }
             if (current) {
                 showUsable(desired, status);
-                progress.show(StatusLines.progress(network.started(), network.masternodes(), status, desired.getSpec().chain(), context.clock().instant()));
+                progress.show(
+                        StatusLines.progress(
+                                network.started(),
+                                network.masternodes(),
+                                status,
+                                desired.getSpec().chain(),
+                                context.clock().instant()));
             }
             Thread.sleep(
                     pollInterval(
