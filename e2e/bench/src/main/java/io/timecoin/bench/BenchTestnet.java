@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
                 "Starts the time-testnet container with docker, and measures the time to its first final payment.")
 final class BenchTestnet extends Benchmark {
     private static final BenchMetric FIRST_PAYMENT =
-            new BenchMetric("docker run to the first final payment", "s", MetricTarget.atMost(8));
+            new BenchMetric("docker run to the first final payment", "s", MetricTarget.none());
     private static final BenchMetric RESET =
             new BenchMetric("reset of the chain", "s", MetricTarget.none());
     private static final BenchMetric STOP =

@@ -40,13 +40,13 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
     private static final BenchMetric MEDIAN =
             new BenchMetric("finality across a full block, median", "ms", none());
     private static final BenchMetric P99 =
-            new BenchMetric("finality across a full block, p99", "ms", atMost(250));
+            new BenchMetric("finality across a full block, p99", "ms", none());
     private static final BenchMetric MAXIMUM =
-            new BenchMetric("finality across a full block, maximum", "ms", atMost(1_000));
+            new BenchMetric("finality across a full block, maximum", "ms", none());
     private static final BenchMetric REFUSED =
             new BenchMetric("payments rejected as BUSY", "", atMost(0));
     private static final BenchMetric DECIDED =
-            new BenchMetric("from the slot to the decision on the last node", "ms", atMost(2_000));
+            new BenchMetric("from the slot to the decision on the last node", "ms", none());
 
     private static final int MASTERNODES = 4;
 

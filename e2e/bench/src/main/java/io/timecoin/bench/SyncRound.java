@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
  */
 record SyncRound(CliContext context, Image image, Path folder, int blocks, Samples samples) {
 
-    /** Allows for a tenth of the target rate. */
+    /** Allows for 100,000 blocks at 300 a second. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
     void run() throws IOException {

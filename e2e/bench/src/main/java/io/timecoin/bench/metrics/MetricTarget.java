@@ -3,7 +3,7 @@ package io.timecoin.bench.metrics;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Defines the target value of a benchmark metric.
+ * Defines the target value of a benchmark metric. Times and rates that depend on the host have none.
  *
  * @param bound whether the value is an upper or a lower bound; none for informational metrics
  */
@@ -24,6 +24,10 @@ public record MetricTarget(@JsonProperty Bound bound, @JsonProperty double value
         return new MetricTarget(Bound.AT_MOST, value);
     }
 
+    public static MetricTarget atLeast(double value) {
+        return new MetricTarget(Bound.AT_LEAST, value);
+    }
+
     public static MetricTarget none() {
         return new MetricTarget(Bound.NONE, 0);
     }
@@ -37,9 +41,5 @@ public record MetricTarget(@JsonProperty Bound bound, @JsonProperty double value
 
     private static String number(double value) {
         return value == Math.rint(value) ? "%.0f".formatted(value) : "%.1f".formatted(value);
-    }
-
-    static MetricTarget atLeast(double value) {
-        return new MetricTarget(Bound.AT_LEAST, value);
     }
 }

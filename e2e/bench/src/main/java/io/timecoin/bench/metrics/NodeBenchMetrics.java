@@ -1,6 +1,5 @@
 package io.timecoin.bench.metrics;
 
-import static io.timecoin.bench.metrics.MetricTarget.atLeast;
 import static io.timecoin.bench.metrics.MetricTarget.atMost;
 import static io.timecoin.bench.metrics.MetricTarget.none;
 
@@ -9,12 +8,12 @@ import java.util.Map;
 /** Defines the metrics of the node benchmark. */
 public final class NodeBenchMetrics {
     public static final BenchMetric SYNC =
-            new BenchMetric("sync of empty blocks, all certificates checked", "/s", atLeast(4_000));
+            new BenchMetric("sync of empty blocks, all certificates checked", "/s", none());
     public static final BenchMetric MEMORY =
             new BenchMetric("resident memory after 100,000 blocks", "MB", atMost(120));
 
     public static final BenchMetric IDLE =
-            new BenchMetric("CPU of an idle node at 10-minute blocks", "%", atMost(0.5))
+            new BenchMetric("CPU of an idle node at 10-minute blocks", "%", none())
                     .withJsonName("CPU of an idle node at 10-minute blocks, of one core");
     public static final BenchMetric FLOOD =
             new BenchMetric("garbage sent to a masternode", "MB/s", none());
@@ -26,7 +25,7 @@ public final class NodeBenchMetrics {
             new BenchMetric("commit slowdown under the flood", "%", atMost(20))
                     .withJsonName("commits slower by");
 
-    /** The simulator's metrics, keyed by the names that it prints. */
+    /** The simulator's metrics, keyed by the names that it prints. Its times are virtual, so they have targets. */
     public static final Map<String, BenchMetric> SIMULATED =
             Map.of(
                     "commit.NEAR",
@@ -44,7 +43,7 @@ public final class NodeBenchMetrics {
                     "missed.hundred",
                     new BenchMetric("slots missed by 100 masternodes", "", atMost(0)),
                     "speed.crowd",
-                    new BenchMetric("simulation speed with 64 nodes", "x", atLeast(20))
+                    new BenchMetric("simulation speed with 64 nodes", "x", none())
                             .withJsonName("64 simulated nodes, of real time"));
 
     private NodeBenchMetrics() {}

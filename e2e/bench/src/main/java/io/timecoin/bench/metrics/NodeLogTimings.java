@@ -44,17 +44,22 @@ public final class NodeLogTimings {
 
     /** Milliseconds from the start of each process until it accepted connections. */
     public List<Double> starts() {
-        return values(STARTED, "millisSinceProcessStart");
+        return values(lines(STARTED), "millisSinceProcessStart");
     }
 
     /** Milliseconds of each handshake. */
     public List<Double> handshakes() {
-        return values(HANDSHAKE, "tookMillis");
+        return values(lines(HANDSHAKE), "tookMillis");
     }
 
     /** Milliseconds from the opening of each slot to the commit of its block. */
     public List<Double> commits() {
-        return values(COMMITTED, "afterSlotMillis");
+        return values(lines(COMMITTED), "afterSlotMillis");
+    }
+
+    /** The same for one height. */
+    public List<Double> commits(long height) {
+        return values(lines(COMMITTED).filter(line -> line.contains(" height=" + height + " ")), "afterSlotMillis");
     }
 
     /** Time from the last node's start to the last handshake; empty if either was never logged. */
@@ -64,10 +69,9 @@ public final class NodeLogTimings {
         return listening.flatMap(from -> connected.map(to -> Duration.between(from, to)));
     }
 
-    private List<Double> values(String event, String key) {
+    private static List<Double> values(Stream<String> lines, String key) {
         Pattern value = Pattern.compile(" " + key + "=([0-9.]+)");
-        return lines(event)
-                .map(value::matcher)
+        return lines.map(value::matcher)
                 .filter(Matcher::find)
                 .map(found -> Double.valueOf(found.group(1)))
                 .toList();

@@ -8,24 +8,24 @@ import static io.timecoin.bench.metrics.MetricTarget.none;
 /** Defines the metrics of the payment benchmark. */
 public final class PaymentBenchMetrics {
     public static final BenchMetric FINALITY_MEDIAN =
-            new BenchMetric("finality at 100 payments/s, median", "ms", atMost(7))
+            new BenchMetric("finality at 100 payments/s, median", "ms", none())
                     .withJsonName("finality at the client at 100 a second, median");
     public static final BenchMetric FINALITY_P99 =
-            new BenchMetric("finality at 100 payments/s, p99", "ms", atMost(25))
+            new BenchMetric("finality at 100 payments/s, p99", "ms", none())
                     .withJsonName("finality at the client at 100 a second, 99 %");
     public static final BenchMetric FINALITY_IN_ROUND_TRIPS =
             new BenchMetric("median finality / round trip", TIMES, atMost(1.2));
     public static final BenchMetric SUSTAINED =
-            new BenchMetric("peak throughput", "/s", atLeast(1_500))
+            new BenchMetric("peak throughput", "/s", none())
                     .withJsonName("final a second, as many as go");
     public static final BenchMetric FINALITY_SPREAD =
             new BenchMetric("finality at 100 payments/s, p99 / median", TIMES, atMost(4))
                     .withJsonName("finality at 100 a second, 99 % over median");
     public static final BenchMetric OVERLOAD_FINAL =
-            new BenchMetric("finality at 2x overload, p99", "ms", atMost(2_000))
+            new BenchMetric("finality at 2x overload, p99", "ms", none())
                     .withJsonName("finality at the client then, 99 %");
     public static final BenchMetric OVERLOAD_BUSY =
-            new BenchMetric("time to BUSY at 2x overload, p99", "ms", atMost(2_000))
+            new BenchMetric("time to BUSY at 2x overload, p99", "ms", none())
                     .withJsonName("time to BUSY then, 99 %");
     public static final BenchMetric OVERLOAD_REFUSED =
             new BenchMetric("rejected as BUSY at 2x overload", "%", none())
@@ -75,15 +75,15 @@ public final class PaymentBenchMetrics {
                     .withJsonName("the same when the node has come to rest");
     public static final BenchMetric SNAPSHOT_EXPORT =
             new BenchMetric(
-                    "snapshot of a million coins, export while the node runs", "s", atMost(20));
+                    "snapshot of a million coins, export while the node runs", "s", none());
     public static final BenchMetric SNAPSHOT_VERIFY =
             new BenchMetric("snapshot verification", "s", none())
                     .withJsonName("that snapshot verified");
     public static final BenchMetric SNAPSHOT_IMPORT =
-            new BenchMetric("snapshot import", "s", atMost(20))
+            new BenchMetric("snapshot import", "s", none())
                     .withJsonName("that snapshot imported");
     public static final BenchMetric SNAPSHOT =
-            new BenchMetric("snapshot export, verification and import", "s", atMost(30))
+            new BenchMetric("snapshot export, verification and import", "s", none())
                     .withJsonName("that snapshot in all");
     public static final BenchMetric BASELINE_RATE =
             new BenchMetric("baseline throughput", "/s", none())

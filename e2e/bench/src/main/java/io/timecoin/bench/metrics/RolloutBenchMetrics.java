@@ -6,15 +6,15 @@ import static io.timecoin.bench.metrics.MetricTarget.none;
 /** Defines the metrics of the rollout benchmark. Those without a target explain the ratio of the two strategies. */
 public final class RolloutBenchMetrics {
     public static final BenchMetric FOUR_RUNNING =
-            new BenchMetric("network of 4, from apply to Running", "s", atMost(60));
+            new BenchMetric("network of 4, from apply to Running", "s", none());
     public static final BenchMetric FOUR_UPGRADED =
-            new BenchMetric("network of 4, upgrade", "s", atMost(90));
+            new BenchMetric("network of 4, upgrade", "s", none());
     public static final BenchMetric FOUR_MISSED =
             new BenchMetric("network of 4, slots missed", "", atMost(0));
     public static final BenchMetric OPERATOR_MEMORY =
             new BenchMetric("resident memory of the operator", "MB", atMost(200));
     public static final BenchMetric OPERATOR_CPU =
-            new BenchMetric("CPU of the idle operator", "%", atMost(1))
+            new BenchMetric("CPU of the idle operator", "%", none())
                     .withJsonName("CPU of the operator at rest, of one core");
     public static final BenchMetric OPERATOR_WRITES =
             new BenchMetric("API writes per idle minute", "", atMost(0))
@@ -23,7 +23,7 @@ public final class RolloutBenchMetrics {
             new BenchMetric("status updates per idle minute", "", atMost(6))
                     .withJsonName("API writes of new heights, a minute");
     public static final BenchMetric OPERATOR_START =
-            new BenchMetric("operator start to ready", "s", atMost(3));
+            new BenchMetric("operator start to ready", "s", none());
     public static final BenchMetric WAVES =
             new BenchMetric("larger network in waves: waves", "", none());
     public static final BenchMetric WAVES_TIME =
@@ -40,7 +40,7 @@ public final class RolloutBenchMetrics {
             new BenchMetric("time in waves / time one by one", "", atMost(1))
                     .withJsonName("time in waves, of that one by one");
     public static final BenchMetric PLANNER =
-            new BenchMetric("plan for 1,000 masternodes", "ms", atMost(10));
+            new BenchMetric("plan for 1,000 masternodes", "ms", none());
 
     private RolloutBenchMetrics() {}
 }

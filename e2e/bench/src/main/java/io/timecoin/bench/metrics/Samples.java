@@ -6,6 +6,7 @@ import io.timecoin.cli.Format;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.StateFiles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -119,6 +120,10 @@ public final class Samples {
         return sorted.size() % 2 == 1
                 ? sorted.get(middle)
                 : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+    }
+
+    public static double seconds(Duration time) {
+        return time.toNanos() / 1e9;
     }
 
     /** Returns the seconds since a {@link System#nanoTime()} reading. */

@@ -25,6 +25,8 @@ class FiguresTest {
         assertThat(timings.starts()).containsExactly(700.0, 900.0);
         assertThat(timings.handshakes()).containsExactly(4.5, 5.0);
         assertThat(timings.commits()).containsExactly(20.25);
+        assertThat(timings.commits(1)).containsExactly(20.25);
+        assertThat(timings.commits(2)).isEmpty();
         assertThat(timings.mesh()).contains(Duration.ofMillis(250));
     }
 
@@ -45,16 +47,16 @@ class FiguresTest {
     @Test
     void eachMeasureIsSetAgainstItsAim() {
         Samples samples = new Samples();
-        samples.addAll(StartupBenchMetrics.COMMIT, List.of(20.0, 30.0, 25.0));
+        samples.addAll(StartupBenchMetrics.MEMORY, List.of(20.0, 30.0, 25.0));
         samples.add(StartupBenchMetrics.MISSED_SLOTS, 0);
 
         assertThat(samples.results().getFirst().row())
                 .containsExactly(
-                        "commit of a block after its slot opens",
-                        "25.0 ms",
+                        "resident memory of an idle node",
+                        "25.0 MB",
                         "20.0 to 30.0",
-                        "≤ 50 ms",
-                        "0.50",
+                        "≤ 100 MB",
+                        "0.25",
                         "3");
         assertThat(samples.results().getLast().row())
                 .containsExactly(
