@@ -35,6 +35,9 @@ final class CheckedNetwork {
     /** A preflight, a wave for each of five masternodes, and the final gate. The platform fails a stage that times out. */
     private static final int STAGES_OF_CHANGE = 7;
 
+    /** A wave waits for the blocks that fit in this time, and at least for one. The verdict does not rest on the gates. */
+    private static final Duration BLOCKS_GATE_TIME = Duration.ofSeconds(4);
+
     /** Kubernetes' reasons for a Pod that cannot start, whatever its image contains. */
     private static final Pattern PLATFORM_FAULT =
             Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName|Unschedulable");
@@ -68,14 +71,15 @@ final class CheckedNetwork {
                     - {name: free, tier: Free, replicas: 1, %4$s}
                   rollout:
                     progressDeadline: %5$ds
-                    gates: {handshakes: {stableFor: 2s}, interval: 1s, samples: 2}
+                    gates: {handshakes: {stableFor: 2s}, blocks: {minAdvance: %6$d}, interval: 1s, samples: 2}
                 """
                         .formatted(
                                 plan.network(),
                                 image.reference(),
                                 blockInterval.toSeconds(),
                                 POOL,
-                                plan.timeout().toSeconds());
+                                plan.timeout().toSeconds(),
+                                Math.max(1, BLOCKS_GATE_TIME.dividedBy(blockInterval)));
         return edited(
                 TimeNetworkCodec.parse(text),
                 spec -> {

@@ -21,8 +21,8 @@ import java.util.Optional;
  * loaded under an alias that contains its digest, and one from a registry is pulled again.
  */
 public final class ClusterBed implements TestBed {
-    /** The kubelet takes two to three seconds to kill a Pod. */
-    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(4);
+    /** The kubelet takes two to three seconds to kill a Pod, and most steps wait for blocks. */
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(3);
 
     private static final String ALIAS_PREFIX = "localhost/timenet-check";
 
