@@ -45,7 +45,8 @@ rules:
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch]
   # The StatefulSets use OnDelete: the operator deletes a Pod when the quorum can tolerate its restart. patch applies
-  # spec.inheritedMetadata, and stops the Pod of a Job that an injected sidecar keeps running.
+  # spec.inheritedMetadata, makes the kubelet mount new endorsements at once, and stops the Pod of a Job
+  # that an injected sidecar keeps running.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]

@@ -128,7 +128,8 @@ final class ScaleRound {
     private Duration start() throws IOException {
         Path file = writeManifest(Benchmark.IMAGE, "Parallel");
         Instant start = now();
-        Process command = sandbox.start("up", file.toString(), "--port-base=" + ports.base(), TIMEOUT_OPTION);
+        Process command =
+                sandbox.start("up", file.toString(), "--port-base=" + ports.base(), TIMEOUT_OPTION);
         List<NodeStatus> statuses;
         try {
             statuses =
@@ -143,7 +144,11 @@ final class ScaleRound {
         Duration time = Duration.between(start, now());
         samples.add("full mesh and three blocks", time);
         long begun = statuses.stream().mapToLong(status -> status.handshakes().begun()).sum();
-        samples.add("handshakes for each pair", BenchMetric.TIMES, none(), (double) begun / (size * (size - 1)));
+        samples.add(
+                "handshakes for each pair",
+                BenchMetric.TIMES,
+                none(),
+                (double) begun / (size * (size - 1)));
         return time;
     }
 
@@ -151,7 +156,8 @@ final class ScaleRound {
     private void awaitTimeToUpgrade(Duration coldStart) throws IOException, InterruptedException {
         // An upgrade during the first rollout would replace that one.
         sandbox.seconds("up", TIMEOUT_OPTION);
-        // The supervisor's polls before the first wave take longer in a large network, and on a slow machine.
+        // The supervisor's polls before the first wave take longer in a large network, and on a
+        // slow machine.
         Duration lead = HOLD_BEFORE_SLOT.plus(PREFLIGHT_TIME).plus(coldStart.dividedBy(5));
         Instant begin = slotTime(heightAt(now().plus(lead)) + 1).minus(lead);
         sandbox.context().terminal().printErr("the upgrade begins at " + begin);
@@ -172,7 +178,9 @@ final class ScaleRound {
                     };
             try {
                 awaitAll(
-                        status -> image.endsWith(":" + status.version()) && status.readiness().ready(),
+                        status ->
+                                image.endsWith(":" + status.version())
+                                        && status.readiness().ready(),
                         poll);
                 samples.add(title + " replaces all", Duration.between(start, now()));
                 await(watch::hasPassed, poll, () -> "the last wave");
@@ -200,13 +208,21 @@ final class ScaleRound {
         for (long height = first; height <= last; height++) {
             Optional<WavePhase> phase = watch.phaseAt(slotTime(height));
             if (phase.isPresent()) {
-                Duration lateness = Duration.ofMillis(Math.round(Samples.median(logs.commits(height))));
-                samples.terminal().printErr("slot %d opened in the phase %s".formatted(height, phase.get().label()));
+                Duration lateness =
+                        Duration.ofMillis(Math.round(Samples.median(logs.commits(height))));
+                samples.terminal()
+                        .printErr(
+                                "slot %d opened in the phase %s"
+                                        .formatted(height, phase.get().label()));
                 samples.add(title + ", lateness of a block", lateness);
                 late += lateness.compareTo(LATE) > 0 ? 1 : 0;
             }
         }
-        samples.add("%s, blocks more than %d s late".formatted(title, LATE.toSeconds()), "", atMost(0), late);
+        samples.add(
+                "%s, blocks more than %d s late".formatted(title, LATE.toSeconds()),
+                "",
+                atMost(0),
+                late);
     }
 
     private void addRatio(String title, Duration time, Duration base, MetricTarget target) {
@@ -285,7 +301,8 @@ final class ScaleRound {
         return met;
     }
 
-    private static void await(BooleanSupplier condition, Runnable beforePoll, Supplier<String> awaited) {
+    private static void await(
+            BooleanSupplier condition, Runnable beforePoll, Supplier<String> awaited) {
         BooleanSupplier poll =
                 () -> {
                     beforePoll.run();

@@ -59,7 +59,9 @@ public final class NodeLogTimings {
 
     /** The same for one height. */
     public List<Double> commits(long height) {
-        return values(lines(COMMITTED).filter(line -> line.contains(" height=" + height + " ")), "afterSlotMillis");
+        return values(
+                lines(COMMITTED).filter(line -> line.contains(" height=" + height + " ")),
+                "afterSlotMillis");
     }
 
     /** Time from the last node's start to the last handshake; empty if either was never logged. */

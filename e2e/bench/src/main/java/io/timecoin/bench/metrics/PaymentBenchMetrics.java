@@ -74,14 +74,12 @@ public final class PaymentBenchMetrics {
             new BenchMetric("idle memory with a million coins", "MB", atMost(180))
                     .withJsonName("the same when the node has come to rest");
     public static final BenchMetric SNAPSHOT_EXPORT =
-            new BenchMetric(
-                    "snapshot of a million coins, export while the node runs", "s", none());
+            new BenchMetric("snapshot of a million coins, export while the node runs", "s", none());
     public static final BenchMetric SNAPSHOT_VERIFY =
             new BenchMetric("snapshot verification", "s", none())
                     .withJsonName("that snapshot verified");
     public static final BenchMetric SNAPSHOT_IMPORT =
-            new BenchMetric("snapshot import", "s", none())
-                    .withJsonName("that snapshot imported");
+            new BenchMetric("snapshot import", "s", none()).withJsonName("that snapshot imported");
     public static final BenchMetric SNAPSHOT =
             new BenchMetric("snapshot export, verification and import", "s", none())
                     .withJsonName("that snapshot in all");

@@ -77,7 +77,9 @@ public final class SimulatedUpgrade {
         }
         network.conditions().latency(LATENCY, LATENCY);
         network.run(BLOCK_INTERVAL.minus(START_TIME));
-        operator.configure(rollout -> rollout.withObject("/gates").put("interval", START_POLL_INTERVAL.toSeconds() + "s"));
+        operator.configure(rollout ->
+                rollout.withObject("/gates")
+                        .put("interval", START_POLL_INTERVAL.toSeconds() + "s"));
         operator.apply(CURRENT);
         network.poll(
                 TIMEOUT,

@@ -2,17 +2,20 @@ package io.timecoin.operator.controller;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Peer;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.apply.DesiredObject;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.observe.ClusterView;
@@ -30,12 +33,17 @@ import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reconciles the objects that can change without a restart: Services, the peer list, budgets and policies. */
 record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier applier, Hosts hosts) {
+    private static final Logger LOG = LoggerFactory.getLogger(SupportingObjects.class);
 
     /** The inputs that determine the peer list. Ports are omitted, because they cannot change. */
     private record PeerListInputs(
@@ -68,16 +76,46 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
     /** The peer list is rendered as text, so it is only built when its inputs may have changed. */
     private void applyPeers(List<MasternodeIdentity> masternodes) throws IncidentException {
         List<PeerList.Entry> advertised = new ExternalAddresses(cluster, hosts).of(masternodes);
-        applier.apply(
-                new PeerListInputs(
-                        network.getMetadata().getUid(),
-                        network.getSpec().peers(),
-                        network.getSpec().endorse(),
-                        network.getSpec().acceptedRecoveries(),
-                        masternodes,
-                        advertised),
-                () -> ConfigMaps.withAdvertised(ConfigMaps.peers(network, masternodes), advertised),
-                cluster.find(ConfigMap.class, cluster.names().peers()));
+        Optional<ConfigMap> before = cluster.find(ConfigMap.class, cluster.names().peers());
+        boolean isWritten =
+                applier.apply(
+                        new PeerListInputs(
+                                network.getMetadata().getUid(),
+                                network.getSpec().peers(),
+                                network.getSpec().endorse(),
+                                network.getSpec().acceptedRecoveries(),
+                                masternodes,
+                                advertised),
+                        () ->
+                                ConfigMaps.withAdvertised(
+                                        ConfigMaps.peers(network, masternodes), advertised),
+                        before);
+        if (isWritten && before.isPresent()) {
+            List<String> consents = ConfigMaps.consents(ConfigMaps.peers(network, masternodes));
+            if (!consents.equals(ConfigMaps.consents(before.get()))) {
+                refreshMounts(DesiredObject.hashOf(Map.of("consents", consents)));
+            }
+        }
+    }
+
+    /**
+     * The kubelet updates a mounted ConfigMap at once if the Pod changes, and otherwise within about 90 seconds. A
+     * failure therefore only delays a seat or a recovery, and is not retried.
+     */
+    private void refreshMounts(String hash) {
+        for (Pod pod : cluster.all(Pod.class)) {
+            try {
+                applier.annotateUnconditionally(pod, Labels.CONSENTS, hash);
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    LOG.warn(
+                            "could not annotate Pod {}, so new endorsements reach the Pods up to two minutes later: {}",
+                            pod.getMetadata().getName(),
+                            Applier.messageOf(e));
+                    return;
+                }
+            }
+        }
     }
 
     /** Applies or deletes the ServiceMonitor. Returns a condition if the cluster lacks its kind. */

@@ -73,15 +73,16 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
      *
      * @param recipe all inputs of the object; equal recipes must yield equal objects
      * @param known the cached live object, if any
+     * @return whether it was written
      */
-    public void apply(
+    public boolean apply(
             Object recipe,
             Supplier<? extends HasMetadata> making,
             Optional<? extends HasMetadata> known)
             throws IncidentException {
         Object inputs = List.of(recipe, Inheritance.of(network));
         if (known.flatMap(settled::find).filter(inputs::equals).isPresent()) {
-            return;
+            return false;
         }
         HasMetadata desired = making.get();
         Optional<? extends HasMetadata> live = known.isPresent() ? known : read(desired);
@@ -91,7 +92,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         DesiredObject object = new DesiredObject(inheriting(desired, live));
         if (live.isPresent() && (object.matches(live.get()) || isAsAdmitted(object, live.get()))) {
             settled.put(live.get(), inputs);
-            return;
+            return false;
         }
         LOG.info("applying {} {}", desired.getKind(), desired.getMetadata().getName());
         try {
@@ -103,6 +104,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
             if (!object.matches(stored)) {
                 settled.put(admissionKey(stored), object.fingerprintWith(stored), stored.getKind());
             }
+            return true;
         } catch (KubernetesClientException e) {
             throw toIncident(desired, e);
         }

@@ -12,6 +12,7 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Builds the ConfigMaps that all nodes of a network mount. */
 public final class ConfigMaps {
@@ -60,6 +61,13 @@ public final class ConfigMaps {
                         EndorsementList.render(own, network.getSpec().endorse()))
                 .addToData(recoveries(network.getSpec().acceptedRecoveries()))
                 .build();
+    }
+
+    /** Returns the files of the {@link #peers} ConfigMap that decide how a node votes on seats and recoveries. */
+    public static List<String> consents(ConfigMap peers) {
+        return Stream.of(EndorsementList.FILE, RecoveryList.FILE)
+                .map(file -> peers.getData().getOrDefault(file, ""))
+                .toList();
     }
 
     private static Map<String, String> recoveries(List<String> accepted) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -16,6 +17,7 @@ import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.resources.FundingSecret;
 import io.timecoin.operator.platform.MasternodeKey;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
@@ -101,6 +103,13 @@ class ScalingIT {
                     .contains("testnet-gold-2", "testnet-gold-3");
             cluster.awaitTrue("a budget for the quorum of 6", () -> leastPods(cluster) == 4);
             assertThat(peers(cluster)).contains("gold-2", "gold-3");
+            assertThat(
+                            cluster.find(Pod.class, "testnet-gold-0-0")
+                                    .orElseThrow()
+                                    .getMetadata()
+                                    .getAnnotations())
+                    .as("a change of the Pod, which makes the kubelet mount the new endorsements")
+                    .containsKey(Labels.CONSENTS);
             List<String> keys = names(cluster, Secret.class);
 
             scaleGold(cluster, 2);

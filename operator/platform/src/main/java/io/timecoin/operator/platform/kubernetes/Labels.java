@@ -57,6 +57,9 @@ public final class Labels {
     /** Annotation of a StatefulSet and of its claim: an id that the two share until the volume is replaced. */
     public static final String VOLUME = "time-coin.io/volume";
 
+    /** Annotation of a Pod: hash of the endorsements and accepted recoveries, set when they change while it runs. */
+    public static final String CONSENTS = "time-coin.io/consents";
+
     /** The label by which the operator finds its objects. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
