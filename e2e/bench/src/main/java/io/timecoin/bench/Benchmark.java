@@ -49,6 +49,12 @@ abstract class Benchmark implements Callable<Integer> {
     public final Integer call() throws Exception {
         try (BenchSandbox sandbox = BenchSandbox.of(context)) {
             measure(sandbox);
+        } catch (CommandException e) {
+            // A late failure, such as a missed deadline at the largest size, must not lose an hour's figures.
+            if (!samples.results().isEmpty()) {
+                samples.print(format, context.terminal());
+            }
+            throw e;
         }
         samples.print(format, context.terminal());
         return ExitCode.OK.number();
