@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.bench.metrics.PaymentBenchMetrics;
+import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
