@@ -50,7 +50,8 @@ abstract class Benchmark implements Callable<Integer> {
         try (BenchSandbox sandbox = BenchSandbox.of(context)) {
             measure(sandbox);
         } catch (CommandException e) {
-            // A late failure, such as a missed deadline at the largest size, must not lose an hour's figures.
+            // A late failure, such as a missed deadline at the largest size, must not lose an
+            // hour's figures.
             if (!samples.results().isEmpty()) {
                 samples.print(format, context.terminal());
             }

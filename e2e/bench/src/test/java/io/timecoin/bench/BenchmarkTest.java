@@ -3,8 +3,8 @@ package io.timecoin.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.timecoin.bench.metrics.PaymentBenchMetrics;
 import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.bench.metrics.PaymentBenchMetrics;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
