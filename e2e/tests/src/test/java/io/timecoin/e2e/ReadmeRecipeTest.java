@@ -80,8 +80,9 @@ class ReadmeRecipeTest {
     /** The repository and digest of each container of the running Pods, as the node reports them. */
     private List<String> runningImages(String namespace, Map<String, String> user) {
         String query =
-                "kubectl -n %s get pods --field-selector=status.phase=Running -o jsonpath='{.items[*].status.containerStatuses[*].imageID}'";
-        return List.of(shell(query.formatted(namespace), user).strip().split(" ", -1));
+                "kubectl -n %s get pods --field-selector=status.phase=Running -o jsonpath='{.items[*].status.containerStatuses[*].imageID}'"
+                        .formatted(namespace);
+        return List.of(shell(query, user).strip().split(" ", -1));
     }
 
     private static String pushedImage(LoopbackRegistry registry, String program) {

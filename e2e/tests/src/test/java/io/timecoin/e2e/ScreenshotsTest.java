@@ -1,6 +1,7 @@
 package io.timecoin.e2e;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.util.Objects.requireNonNull;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
@@ -85,7 +86,7 @@ class ScreenshotsTest {
 
     /** Captures the page from its top to the end of an element. */
     private static void capture(Page page, String name, String lastElement) {
-        BoundingBox last = page.locator(lastElement).boundingBox();
+        BoundingBox last = requireNonNull(page.locator(lastElement).boundingBox());
         page.screenshot(
                 new Page.ScreenshotOptions()
                         .setClip(0, 0, WIDTH, Math.ceil(last.y + last.height) + MARGIN)

@@ -75,8 +75,9 @@ class WaitingLinesTest {
                 kind: TimeNetwork
                 metadata: {name: waiting}
                 spec: {image: time-node:1.3.0, chain: %s, masternodes: [{name: gold, tier: Gold}]}
-                """;
-        return TimeNetworkCodec.parse(yaml.formatted(chain)).getSpec().chain();
+                """
+                        .formatted(chain);
+        return TimeNetworkCodec.parse(yaml).getSpec().chain();
     }
 
     private Optional<String> poll(String reason, int second) {
