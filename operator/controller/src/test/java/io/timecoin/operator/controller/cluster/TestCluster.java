@@ -378,12 +378,14 @@ final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        stopOperator();
-        client.resources(TimeNetwork.class).inNamespace(namespace).delete();
-        controller.close();
+        // Even if the API server fails, a rerun must find the nodes' ports free.
+        try (nodes;
+                controller) {
+            stopOperator();
+            client.resources(TimeNetwork.class).inNamespace(namespace).delete();
+        }
         // The API server has only 254 Service IPs, and nothing collects garbage from here on.
         // One request for all of them can exceed the client's timeout.
         client.services().inNamespace(namespace).resources().forEach(service -> service.delete());
-        nodes.close();
     }
 }
