@@ -159,6 +159,11 @@ public final class KubernetesPlatform implements Platform {
         return cluster.acceptsArchives();
     }
 
+    /** Whether this is timenet's own kind cluster. */
+    public boolean isKind() {
+        return cluster instanceof KindCluster;
+    }
+
     /** Starts the cluster if need be, and loads an archive unless every node has an image of this name. */
     public void load(ImageReference image, Path archive) {
         cluster.start();

@@ -21,8 +21,11 @@ import java.util.Optional;
  * loaded under an alias that contains its digest, and one from a registry is pulled again.
  */
 public final class ClusterBed implements TestBed {
-    /** The kubelet takes two to three seconds to kill a Pod, and most steps wait for blocks. */
-    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(3);
+    /** All voters must die within one slot, and a busy kubelet takes two to three seconds to kill a Pod. */
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(4);
+
+    /** Most steps wait for blocks, and timenet's own kind cluster usually has little else to do. */
+    private static final Duration BLOCK_INTERVAL_ON_KIND = Duration.ofSeconds(3);
 
     private static final String ALIAS_PREFIX = "localhost/timenet-check";
 
@@ -90,7 +93,7 @@ public final class ClusterBed implements TestBed {
 
     @Override
     public Duration blockInterval() {
-        return BLOCK_INTERVAL;
+        return platform.isKind() ? BLOCK_INTERVAL_ON_KIND : BLOCK_INTERVAL;
     }
 
     @Override
