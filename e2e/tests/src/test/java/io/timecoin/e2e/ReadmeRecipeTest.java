@@ -94,7 +94,7 @@ class ReadmeRecipeTest {
                         registry.manifestDigest(name, CurrentRelease.VERSION).orElseThrow());
     }
 
-    /** Runs a line in the clone, without the credentials, networks and images of whoever runs the test. */
+    /** Runs a line in the clone, isolated from the user's credentials, networks and images. */
     private String shell(String line, Map<String, String> user) {
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", line).directory(clone.toFile());
         Map<String, String> environment = shell.environment();

@@ -19,7 +19,7 @@ public final class WaveTracker {
     /**
      * Returns the phase that the rollout is in now.
      *
-     * @param poll returns the phase of the named masternode; {@link WavePhase#OBSERVER} until it is told to stop
+     * @param poll returns the phase of the named masternode; {@link WavePhase#OBSERVER} until its stop is requested
      */
     public WavePhase phase(RolloutStatus rollout, Function<String, WavePhase> poll) {
         if (rollout.upgrading().isEmpty()) {
