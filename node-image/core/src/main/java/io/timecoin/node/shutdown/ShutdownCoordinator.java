@@ -44,6 +44,12 @@ public final class ShutdownCoordinator {
 
     private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(500);
 
+    /** How long the next in line waits, so that the other voters have the goodbye before its request. */
+    private static final Duration HANDOVER_DELAY = Duration.ofMillis(50);
+
+    /** The first in line has few rivals, so its jitter is that of this many voters for each request that has failed. */
+    private static final int RIVALS_PER_REQUEST = 4;
+
     /** The retry jitter per voter, so that concurrent requests do not collide repeatedly. */
     private static final Duration JITTER_PER_VOTER = Duration.ofMillis(150);
 
@@ -179,9 +185,10 @@ public final class ShutdownCoordinator {
     private Duration retryDelay(long number, int members) {
         Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
         long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
+        long rivals = placeInLine() == 0 ? Math.min(members, RIVALS_PER_REQUEST * number) : members;
         return MIN_RETRY_DELAY.plus(
                 JITTER_PER_VOTER
-                        .multipliedBy(members)
+                        .multipliedBy(rivals)
                         .multipliedBy(part + (long) JITTER_STEPS * placeInLine())
                         .dividedBy(JITTER_STEPS));
     }
@@ -195,7 +202,7 @@ public final class ShutdownCoordinator {
     private void leftLine(PublicKey member) {
         boolean wasAhead = waiting.remove(member) != null && member.compareTo(own) < 0;
         if (wasAhead && placeInLine() == 0 && ownWait.isPresent() && request.isEmpty()) {
-            arm(new ShutdownTimer.Retry(), MIN_RETRY_DELAY);
+            arm(new ShutdownTimer.Retry(), HANDOVER_DELAY);
         }
     }
 

@@ -14,6 +14,8 @@ import io.timecoin.node.wire.StopMessage.StopAnswer;
 import io.timecoin.node.wire.StopMessage.StopWithdrawn;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -97,7 +99,22 @@ class ShutdownCoordinatorTest {
                                                 step(
                                                         received(member, new Goodbye()),
                                                         around(100)))))
-                .containsExactly(List.of(), List.of(), List.of(Duration.ofMillis(500)));
+                .containsExactly(List.of(), List.of(), List.of(Duration.ofMillis(50)));
+    }
+
+    @Test
+    void theFirstInLineRetriesSoonInALargeSetAndBacksOffIfItKeepsFailing() {
+        settle(100);
+        sentOnStopRequest(100);
+
+        List<Duration> delays = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            delays.addAll(retryDelays(fire(new ShutdownTimer.RequestExpired(), around(100))));
+            fire(new ShutdownTimer.Retry(), around(100));
+        }
+
+        assertThat(delays.getFirst()).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
+        assertThat(Collections.max(delays)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
     }
 
     private static List<Duration> retryDelays(List<ShutdownEffect> effects) {

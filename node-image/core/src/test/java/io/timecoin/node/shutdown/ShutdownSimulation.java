@@ -14,6 +14,7 @@ import io.timecoin.node.wire.StopMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,7 +184,7 @@ final class ShutdownSimulation {
             case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) ->
                     node.timers.arm(
                             timer,
-                            defect.insteadOf(timer, after),
+                            defect.insteadOf(timer, inReleaseOf(node, timer, after)),
                             () -> step(node, new ShutdownEvent.TimerFired(timer)));
             case ShutdownEffect.Wait _, ShutdownEffect.Probe _ -> {}
             case ShutdownEffect.Stop _ -> {
@@ -191,6 +192,13 @@ final class ShutdownSimulation {
                 check(node);
             }
         }
+    }
+
+    /** Every third node imitates release 1.2.0, whose next in line asks half a second after a goodbye. */
+    private Duration inReleaseOf(Node node, ShutdownTimer timer, Duration after) {
+        return timer instanceof ShutdownTimer.Retry && nodes.indexOf(node) % 3 == 0
+                ? Collections.max(List.of(after, Duration.ofMillis(500)))
+                : after;
     }
 
     private void send(Node from, List<PublicKey> to, StopMessage message) {
