@@ -1,6 +1,8 @@
 package io.timecoin.timenet.local.supervisor;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * How often the supervisor polls a network. The intervals grow with the work, so that a large network does not spend its CPU on
@@ -12,9 +14,22 @@ record PollIntervals(int nodes) {
     /** Networks up to this size use the minimum intervals. */
     private static final double SMALL = 20;
 
+    /** A pause this many times as long as a reconcile leaves the nodes undisturbed for three quarters of the time. */
+    private static final int PAUSE_PER_RECONCILE = 3;
+
     /** The time between two reconciles. It grows with the square, since each node's status lists every other node. */
     Duration reconcile(Duration ofSmallNetwork) {
         return times(ofSmallNetwork, Math.pow(nodes / SMALL, 2));
+    }
+
+    /**
+     * The time between two reconciles while a wave waits for them. It follows their cost, so it is short when the cores are free.
+     *
+     * @param lastTook how long the last reconcile took
+     */
+    Duration reconcileInWave(Duration ofSmallNetwork, Duration lastTook) {
+        Duration byCost = Collections.max(List.of(lastTook.multipliedBy(PAUSE_PER_RECONCILE), ofSmallNetwork));
+        return Collections.min(List.of(byCost, reconcile(ofSmallNetwork)));
     }
 
     /** The time between two process checks, which delays each wave's restarts. */

@@ -4,12 +4,15 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
@@ -56,6 +59,9 @@ public final class Supervisor {
     private List<String> lastErrors = List.of();
     private Optional<String> lastFailure = Optional.empty();
 
+    /** Whether the last reconcile left a wave of an upgrade or rollback under way. */
+    private boolean isInWave;
+
     /** The processes as the last reconcile found them, if the network was healthy and had nothing left to do. */
     private Optional<List<ProcessStep.Facts>> settled = Optional.empty();
 
@@ -80,9 +86,14 @@ public final class Supervisor {
     /** Reconciles, and waits until the next reconcile is due. No failure, such as a full disk, ends the supervisor. */
     void runOnce() throws InterruptedException {
         long desiredAt = network.desiredAt();
-        Duration pause = reconcileSafely();
+        long began = System.nanoTime();
+        Duration recheck = reconcileSafely();
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
         try {
-            convergeFor(pause, desiredAt);
+            PollIntervals intervals = new PollIntervals(network.nodes().size());
+            Duration pause =
+                    isInWave ? intervals.reconcileInWave(recheck, took) : intervals.reconcile(recheck);
+            convergeFor(pause, intervals.processCheck(), desiredAt);
             settled.ifPresent(processes ->
                     new IdleWait(network, driver::processFacts)
                             .await(desiredAt, processes, MAX_IDLE_WAIT));
@@ -173,6 +184,7 @@ public final class Supervisor {
     /** Runs one reconcile, and returns the delay until the next. */
     public Duration reconcile() {
         settled = Optional.empty();
+        isInWave = false;
         List<ProcessStep.Facts> processes = driver.processFacts();
         TimeNetworkStatus previous = network.status();
         Instant began = clock.instant();
@@ -188,8 +200,18 @@ public final class Supervisor {
         if (isSettled(decision) && processes.stream().allMatch(ProcessStep.Facts::alive)) {
             settled = Optional.of(processes);
         }
+        isInWave = Optional.ofNullable(decision.status().rollout()).filter(Supervisor::isInWave).isPresent();
         Duration recheck = decision.recheckAfter();
         return recheck.compareTo(MAX_POLL_INTERVAL) < 0 ? recheck : MAX_POLL_INTERVAL;
+    }
+
+    /** A first start needs all the CPU, and a pause or a hold can last for days. */
+    private static boolean isInWave(RolloutStatus rollout) {
+        return (rollout.step() == RolloutStep.UPGRADING || rollout.step() == RolloutStep.ROLLING_BACK)
+                && !rollout.upgrading().isEmpty()
+                && rollout.from() != null
+                && rollout.pausedAt() == null
+                && Promotions.hold(rollout).isEmpty();
     }
 
     /** An event can have a sequel: a completed rollout is finalized by the following reconciles. */
@@ -218,14 +240,13 @@ public final class Supervisor {
     }
 
     /** Converges the processes until the next reconcile is due or the desired state changes. */
-    private void convergeFor(Duration pause, long desiredAt) throws InterruptedException {
-        PollIntervals intervals = new PollIntervals(network.nodes().size());
-        long nanos = intervals.reconcile(pause).toNanos();
+    private void convergeFor(Duration pause, Duration processCheck, long desiredAt) throws InterruptedException {
+        long nanos = pause.toNanos();
         long end = System.nanoTime() + nanos;
         for (long left = nanos;
                 left > 0 && network.desiredAt() == desiredAt;
                 left = end - System.nanoTime()) {
-            Thread.sleep(Duration.ofNanos(Math.min(left, intervals.processCheck().toNanos())));
+            Thread.sleep(Duration.ofNanos(Math.min(left, processCheck.toNanos())));
             convergeProcesses();
         }
     }
