@@ -1,6 +1,10 @@
 package io.timecoin.timenet.local.supervisor;
 
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
@@ -30,6 +34,21 @@ record PollIntervals(int nodes) {
     Duration reconcileInWave(Duration ofSmallNetwork, Duration lastTook) {
         Duration byCost = Collections.max(List.of(lastTook.multipliedBy(PAUSE_PER_RECONCILE), ofSmallNetwork));
         return Collections.min(List.of(byCost, reconcile(ofSmallNetwork)));
+    }
+
+    /**
+     * Whether {@link #reconcileInWave} applies. A first start needs all the CPU, and a pause, a hold or a blocked wave
+     * can last for days.
+     */
+    static boolean isInWave(RolloutStatus rollout, Duration progressDeadline, Instant now) {
+        Instant started = rollout.waveStartedAt();
+        return (rollout.step() == RolloutStep.UPGRADING || rollout.step() == RolloutStep.ROLLING_BACK)
+                && !rollout.upgrading().isEmpty()
+                && rollout.from() != null
+                && rollout.pausedAt() == null
+                && Promotions.hold(rollout).isEmpty()
+                && started != null
+                && now.isBefore(started.plus(progressDeadline));
     }
 
     /** The time between two process checks, which delays each wave's restarts. */

@@ -5,14 +5,12 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Action;
-import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
@@ -92,7 +90,9 @@ public final class Supervisor {
         try {
             PollIntervals intervals = new PollIntervals(network.nodes().size());
             Duration pause =
-                    isInWave ? intervals.reconcileInWave(recheck, took) : intervals.reconcile(recheck);
+                    isInWave
+                            ? intervals.reconcileInWave(recheck, took)
+                            : intervals.reconcile(recheck);
             convergeFor(pause, intervals.processCheck(), desiredAt);
             settled.ifPresent(processes ->
                     new IdleWait(network, driver::processFacts)
@@ -200,18 +200,17 @@ public final class Supervisor {
         if (isSettled(decision) && processes.stream().allMatch(ProcessStep.Facts::alive)) {
             settled = Optional.of(processes);
         }
-        isInWave = Optional.ofNullable(decision.status().rollout()).filter(Supervisor::isInWave).isPresent();
+        isInWave =
+                Optional.ofNullable(decision.status().rollout()).filter(this::isInWave).isPresent();
         Duration recheck = decision.recheckAfter();
         return recheck.compareTo(MAX_POLL_INTERVAL) < 0 ? recheck : MAX_POLL_INTERVAL;
     }
 
-    /** A first start needs all the CPU, and a pause or a hold can last for days. */
-    private static boolean isInWave(RolloutStatus rollout) {
-        return (rollout.step() == RolloutStep.UPGRADING || rollout.step() == RolloutStep.ROLLING_BACK)
-                && !rollout.upgrading().isEmpty()
-                && rollout.from() != null
-                && rollout.pausedAt() == null
-                && Promotions.hold(rollout).isEmpty();
+    private boolean isInWave(RolloutStatus rollout) {
+        return network.desired()
+                .map(desired -> desired.getSpec().rollout().progressDeadline().duration())
+                .filter(deadline -> PollIntervals.isInWave(rollout, deadline, clock.instant()))
+                .isPresent();
     }
 
     /** An event can have a sequel: a completed rollout is finalized by the following reconciles. */
@@ -240,7 +239,8 @@ public final class Supervisor {
     }
 
     /** Converges the processes until the next reconcile is due or the desired state changes. */
-    private void convergeFor(Duration pause, Duration processCheck, long desiredAt) throws InterruptedException {
+    private void convergeFor(Duration pause, Duration processCheck, long desiredAt)
+            throws InterruptedException {
         long nanos = pause.toNanos();
         long end = System.nanoTime() + nanos;
         for (long left = nanos;

@@ -2,7 +2,11 @@ package io.timecoin.timenet.local.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,5 +22,20 @@ class PollIntervalsTest {
     void duringAWaveThePauseFollowsTheCostOfAReconcileUpToTheUsualInterval(
             int nodes, Duration ofSmallNetwork, Duration lastTook, Duration pause) {
         assertThat(new PollIntervals(nodes).reconcileInWave(ofSmallNetwork, lastTook)).isEqualTo(pause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT0S, true", "PT9M59S, true", "PT10M, false", "PT48H, false"})
+    void aBlockedWaveIsPolledQuicklyOnlyForTheProgressDeadline(Duration age, boolean isQuick) {
+        Instant waveStart = Instant.EPOCH.plus(Duration.ofHours(1));
+        RolloutStatus wave =
+                RolloutStatus.builder("new", "image", RolloutStep.UPGRADING, Instant.EPOCH)
+                        .from("old")
+                        .upgrading(List.of("gold-0"))
+                        .waveStartedAt(waveStart)
+                        .build();
+
+        assertThat(PollIntervals.isInWave(wave, Duration.ofMinutes(10), waveStart.plus(age)))
+                .isEqualTo(isQuick);
     }
 }
