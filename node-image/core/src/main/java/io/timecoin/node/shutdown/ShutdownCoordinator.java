@@ -16,7 +16,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -58,12 +60,19 @@ public final class ShutdownCoordinator {
     private final PublicKey own;
     private final ShutdownGrant grant = new ShutdownGrant();
     private final SortedMap<PublicKey, PendingShutdown> waiting = new TreeMap<>();
+
+    /** The masternodes after which this node has asked with the {@link #HANDOVER_DELAY}; each gets it once. */
+    private final SortedSet<PublicKey> handedOver = new TreeSet<>();
+
     private final Step<ShutdownEffect> step = new Step<>();
     private Optional<ShutdownRequest> request = Optional.empty();
     private Optional<PendingShutdown> ownWait = Optional.empty();
     private boolean stopped;
     private boolean quorumWaitExpired;
     private long asked;
+
+    /** Whether the retry that is armed follows a handover. */
+    private boolean hasTurn;
 
     /** Creates the coordinator for a node's key, which need not be a masternode's. */
     public ShutdownCoordinator(PublicKey own) {
@@ -134,6 +143,7 @@ public final class ShutdownCoordinator {
             return;
         }
         asked++;
+        hasTurn = false;
         boolean ownYes = tryGrant(own, asked);
         int needed = needed(peerView);
         request = Optional.of(new ShutdownRequest(asked, needed, peerView, ownYes));
@@ -170,7 +180,7 @@ public final class ShutdownCoordinator {
         request = Optional.empty();
         grant.release(own, refused.number());
         send(peerView, new StopWithdrawn(refused.number()));
-        arm(new ShutdownTimer.Retry(), retryDelay(refused.number(), peerView.members().size()));
+        arm(new ShutdownTimer.Retry(), retryDelay(refused, peerView.members().size()));
         PendingShutdown before = ownWait.orElseThrow();
         ownWait = Optional.of(new PendingShutdown(own, before.since(), refused.lacking()));
         if (refused.number() == 1) {
@@ -180,12 +190,15 @@ public final class ShutdownCoordinator {
 
     /**
      * Returns a retry delay that differs for each masternode and request, and grows with its place in line. Only one
-     * request can succeed at a time, and each costs three messages for every voter.
+     * request can succeed at a time, and each costs three messages for every voter. A request that expired may
+     * have met overloaded voters, so even the first in line does not hurry after it.
      */
-    private Duration retryDelay(long number, int members) {
+    private Duration retryDelay(ShutdownRequest refused, int members) {
+        long number = refused.number();
         Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
         long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
-        long rivals = placeInLine() == 0 ? Math.min(members, RIVALS_PER_REQUEST * number) : members;
+        boolean hasFewRivals = placeInLine() == 0 && !refused.isExpired();
+        long rivals = hasFewRivals ? Math.min(members, RIVALS_PER_REQUEST * number) : members;
         return MIN_RETRY_DELAY.plus(
                 JITTER_PER_VOTER
                         .multipliedBy(rivals)
@@ -198,11 +211,18 @@ public final class ShutdownCoordinator {
         return waiting.headMap(own).size();
     }
 
-    /** Removes a masternode from the line, and retries soon if this node is now the first. */
+    /**
+     * Removes a masternode from the line, and retries soon if this node is now the first. A faulty one that leaves again
+     * and again can neither cause a flood of requests nor postpone the next.
+     */
     private void leftLine(PublicKey member) {
         boolean wasAhead = waiting.remove(member) != null && member.compareTo(own) < 0;
-        if (wasAhead && placeInLine() == 0 && ownWait.isPresent() && request.isEmpty()) {
-            arm(new ShutdownTimer.Retry(), HANDOVER_DELAY);
+        boolean awaitsTurn = ownWait.isPresent() && request.isEmpty() && !hasTurn;
+        if (wasAhead && placeInLine() == 0 && awaitsTurn) {
+            hasTurn = true;
+            arm(
+                    new ShutdownTimer.Retry(),
+                    handedOver.add(member) ? HANDOVER_DELAY : MIN_RETRY_DELAY);
         }
     }
 

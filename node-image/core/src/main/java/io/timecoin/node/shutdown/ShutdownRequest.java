@@ -22,6 +22,7 @@ final class ShutdownRequest {
     private final SortedSet<PublicKey> staying = new TreeSet<>();
     private final SortedSet<PublicKey> gone = new TreeSet<>();
     private int agreed;
+    private boolean isExpired;
 
     /**
      * Creates the tally of a request that was just sent.
@@ -76,6 +77,11 @@ final class ShutdownRequest {
     /** Treats the masternodes that have not answered as down. */
     void expire() {
         open.clear();
+        isExpired = true;
+    }
+
+    boolean isExpired() {
+        return isExpired;
     }
 
     /** Returns how many more voters must be up for this one to stop. Those yet to answer are assumed to be up. */

@@ -80,12 +80,7 @@ class ShutdownCoordinatorTest {
     void aMasternodeFurtherBackInLineRetriesLaterUntilThoseAheadHaveGone() {
         settle(100);
         sentOnStopRequest(100);
-        List<Integer> ahead =
-                IntStream.range(1, 100)
-                        .filter(member -> key(member).compareTo(own) < 0)
-                        .limit(3)
-                        .boxed()
-                        .toList();
+        List<Integer> ahead = ahead(3);
         ahead.forEach(member -> asked(member, 100));
 
         assertThat(retryDelays(fire(new ShutdownTimer.RequestExpired(), around(100))))
@@ -103,18 +98,80 @@ class ShutdownCoordinatorTest {
     }
 
     @Test
-    void theFirstInLineRetriesSoonInALargeSetAndBacksOffIfItKeepsFailing() {
+    void theFirstInLineRetriesSoonAfterACollisionAndBacksOffIfItKeepsColliding() {
+        settle(100);
+        sentOnStopRequest(100);
+        PeerView view = around(100);
+
+        List<Duration> delays = new ArrayList<>();
+        for (int request = 1; request <= 40; request++) {
+            StopAnswer taken = new StopAnswer(request, false, true, List.of());
+            for (PublicKey voter : view.asked()) {
+                delays.addAll(retryDelays(step(new ShutdownEvent.Received(voter, taken), view)));
+            }
+            fire(new ShutdownTimer.Retry(), view);
+        }
+
+        assertThat(delays.getFirst()).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
+        assertThat(Collections.max(delays))
+                .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
+    }
+
+    @Test
+    void theFirstInLineBacksOffAtOnceIfTheVotersAreTooSlowToAnswer() {
         settle(100);
         sentOnStopRequest(100);
 
         List<Duration> delays = new ArrayList<>();
-        for (int i = 0; i < 40; i++) {
+        for (int request = 1; request <= 5; request++) {
             delays.addAll(retryDelays(fire(new ShutdownTimer.RequestExpired(), around(100))));
             fire(new ShutdownTimer.Retry(), around(100));
         }
 
-        assertThat(delays.getFirst()).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
-        assertThat(Collections.max(delays)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
+        // Five collisions would give at most 3.5 s.
+        assertThat(Collections.max(delays))
+                .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(16));
+    }
+
+    @Test
+    void aVoterThatKeepsSayingGoodbyeGetsOneQuickHandover() {
+        settle(100);
+        sentOnStopRequest(100);
+        int faulty = ahead(1).getFirst();
+
+        List<Duration> delays = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            fire(new ShutdownTimer.RequestExpired(), around(100));
+            delays.addAll(retryDelaysAfterTurnOf(faulty));
+            fire(new ShutdownTimer.Retry(), around(100));
+        }
+
+        assertThat(delays).map(Duration::toMillis).containsExactly(50L, 500L, 500L);
+    }
+
+    @Test
+    void aVoterThatKeepsSayingGoodbyeDoesNotPostponeTheNextRequest() {
+        settle(100);
+        sentOnStopRequest(100);
+        fire(new ShutdownTimer.RequestExpired(), around(100));
+        int faulty = ahead(1).getFirst();
+
+        assertThat(retryDelaysAfterTurnOf(faulty)).hasSize(1);
+        assertThat(retryDelaysAfterTurnOf(faulty)).isEmpty();
+    }
+
+    /** Returns some of 100 members whose keys are lower than the own one. */
+    private List<Integer> ahead(int count) {
+        return IntStream.range(1, 100)
+                .filter(member -> key(member).compareTo(own) < 0)
+                .limit(count)
+                .boxed()
+                .toList();
+    }
+
+    private List<Duration> retryDelaysAfterTurnOf(int member) {
+        asked(member, 100);
+        return retryDelays(step(received(member, new Goodbye()), around(100)));
     }
 
     private static List<Duration> retryDelays(List<ShutdownEffect> effects) {
