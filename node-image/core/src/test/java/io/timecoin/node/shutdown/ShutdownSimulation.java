@@ -14,7 +14,6 @@ import io.timecoin.node.wire.StopMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +35,11 @@ final class ShutdownSimulation {
 
     private static final int LONGEST_STUCK = 12_000;
     private static final int LONGEST_STOP = 1_500;
+
+    private static final Duration RELEASED_MIN_RETRY_DELAY = Duration.ofMillis(500);
+
+    /** In milliseconds. */
+    private static final int RELEASED_JITTER_PER_VOTER = 150;
 
     /** One masternode: its state machine while the process runs, and its view of the others. */
     private static final class Node {
@@ -194,11 +198,21 @@ final class ShutdownSimulation {
         }
     }
 
-    /** Every third node imitates release 1.2.0, whose next in line asks half a second after a goodbye. */
+    /** Every third node retries as release 1.2.0 does: half a second after a goodbye, and else with the jitter of all voters. */
     private Duration inReleaseOf(Node node, ShutdownTimer timer, Duration after) {
-        return timer instanceof ShutdownTimer.Retry && nodes.indexOf(node) % 3 == 0
-                ? Collections.max(List.of(after, Duration.ofMillis(500)))
-                : after;
+        if (!(timer instanceof ShutdownTimer.Retry) || nodes.indexOf(node) % 3 != 0) {
+            return after;
+        }
+        boolean followsGoodbye = after.compareTo(RELEASED_MIN_RETRY_DELAY) <= 0;
+        if (followsGoodbye) {
+            return RELEASED_MIN_RETRY_DELAY;
+        }
+        long placeInLine =
+                node.machine.orElseThrow().waiting().stream()
+                        .filter(waiting -> waiting.member().compareTo(node.key) < 0)
+                        .count();
+        int jitter = RELEASED_JITTER_PER_VOTER * nodes.size();
+        return RELEASED_MIN_RETRY_DELAY.plusMillis(jitter * placeInLine + random.nextInt(jitter));
     }
 
     private void send(Node from, List<PublicKey> to, StopMessage message) {
