@@ -43,7 +43,7 @@ final class DialSchedule {
     }
 
     /**
-     * Returns the delay before the next dial of a voter whose host is unreachable. In a small set there is no grace
+     * Returns the delay before the next dial of a voter that is unreachable. In a small set there is no grace
      * period, because the peer may be unable to dial this node.
      */
     Duration delayWhileUnreachable(DialTarget voter, int voters) {

@@ -38,7 +38,7 @@ final class DialTarget {
 
     int failures;
 
-    /** How many of the failures did not reach the host. They cost the peer nothing, so they add no backoff. */
+    /** How many of the failures did not reach the process. They cost the peer nothing, so they add no backoff. */
     int unanswered;
 
     /** When a dial of this address last ended in a handshake. */

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * Decides when to dial which address. The node with the lower id dials immediately and retries indefinitely; the other
  * waits a grace period first (protocol.md, Connections). A {@link DialWindow} limits dials to configured addresses;
  * learned addresses are tried one at a time, outside the window. A voter whose host is unreachable is redialled without
- * backoff, at one address and within the window.
+ * backoff, at one address and within the window; in a large set, the lower id treats a restarting voter so too.
  */
 final class Dialer {
     /** Ten minutes of grace periods; then a peer is dialled even if a faulty voter keeps handshakes slow. */
@@ -243,7 +243,20 @@ final class Dialer {
         return target;
     }
 
-    /** Called when a dial is refused or its handshake fails. */
+    /** Called when a dial fails before its handshake, for example because nothing listens at the address. */
+    void onNotConnected(PeerAddress address, String reason) {
+        onDialEnded(address, reason, targets.find(address).filter(this::awaitsDial).isPresent());
+    }
+
+    /** Whether the peer, once it runs, may postpone its own dial, and so would wait for the end of a backoff. */
+    private boolean awaitsDial(DialTarget target) {
+        return members.size() > DialSchedule.FEW_VOTERS
+                && members.contains(local.id())
+                && target.configured
+                && schedule.dialsFirst(target.id);
+    }
+
+    /** Called when the handshake of a dial fails. */
     void onFailure(PeerAddress address, String reason) {
         onDialEnded(address, reason, false);
     }

@@ -89,7 +89,7 @@ public final class PeerTable {
                             .filter(session -> session.phase == Session.Phase.READY)
                             .ifPresent(session -> readyPeers.close(session, reason, detail, now));
             case PeerEvent.DialFailed(PeerAddress address, String reason) ->
-                    context.dialer().onFailure(address, reason);
+                    context.dialer().onNotConnected(address, reason);
             case PeerEvent.DialUnanswered(PeerAddress address, String reason) ->
                     context.dialer().onUnanswered(address, reason);
             case PeerEvent.TimerFired(PeerTimer timer) -> onTimer(timer, now);

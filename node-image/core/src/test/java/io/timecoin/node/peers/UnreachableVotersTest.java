@@ -3,6 +3,7 @@ package io.timecoin.node.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -16,12 +17,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which dials are repeated without backoff, under production settings. */
 class UnreachableVotersTest {
     /** The pause between unanswered dials, with its jitter. */
     private static final Duration PAUSE = Duration.ofMillis(1_250);
+
+    private static final Duration PAUSE_OF_HUNDRED = PAUSE.multipliedBy(10);
+    private static final int REFUSALS = 8;
 
     private final Actors actors = new Actors();
     private final RunningTable table = actors.table(actors.lowest);
@@ -135,6 +140,67 @@ class UnreachableVotersTest {
         }
 
         assertThat(answered).isBetween(300, 600);
+    }
+
+    @Test
+    void inALargeSetARestartingVoterIsRedialledWithoutBackoffByTheLowerId() {
+        RunningTable lower = amongHundredVoters(actors.lowest, actors.highest);
+
+        assertThat(dialsAfterRefusals(lower, voter)).isEqualTo(REFUSALS);
+    }
+
+    @Test
+    void inALargeSetTheHigherIdLeavesTheDialToTheRestartingVoter() {
+        RunningTable higher = amongHundredVoters(actors.highest, actors.lowest);
+
+        assertThat(dialsAfterRefusals(higher, Actors.address(actors.lowest))).isLessThan(4);
+    }
+
+    @Test
+    void inALargeSetANodeWithoutASeatKeepsTheBackoff() {
+        RunningTable follower = amongHundredVoters(actors.lowest, actors.highest);
+        follower.step(new PeerEvent.MembersChanged(hundredVoters(actors.middle, actors.highest)));
+
+        assertThat(dialsAfterRefusals(follower, voter)).isLessThan(4);
+    }
+
+    @Test
+    void inALargeSetFailedHandshakesKeepTheBackoff() {
+        RunningTable lower = amongHundredVoters(actors.lowest, actors.highest);
+        lower.lose(lower.connected(voter));
+        lower.pass(PAUSE_OF_HUNDRED);
+        lower.forgetEffects();
+
+        lower.lose(lower.connected(voter));
+        lower.pass(PAUSE_OF_HUNDRED);
+
+        assertThat(lower.dials()).isEmpty();
+    }
+
+    /** Returns a table that has dialled its only configured peer. */
+    private RunningTable amongHundredVoters(LocalNode local, LocalNode peer) {
+        RunningTable large = actors.table(local, PeerSettings.defaults(), hundredVoters(local, peer));
+        large.configure(Actors.configured(peer));
+        large.pass(PeerSettings.defaults().directionGrace());
+        return large;
+    }
+
+    private List<NodeId> hundredVoters(LocalNode one, LocalNode other) {
+        return Stream.concat(
+                        Stream.of(one, other),
+                        IntStream.range(2, 100).mapToObj(i -> actors.node("voter-" + i, 1)))
+                .map(LocalNode::id)
+                .toList();
+    }
+
+    /** Refuses the open dial, if any, once in each pause, and counts the dials that follow. */
+    private static int dialsAfterRefusals(RunningTable table, PeerAddress address) {
+        table.forgetEffects();
+        for (int i = 0; i < REFUSALS; i++) {
+            table.step(new PeerEvent.DialFailed(address, "connection refused"));
+            table.pass(PAUSE_OF_HUNDRED);
+        }
+        return table.dials().size();
     }
 
     @Test
