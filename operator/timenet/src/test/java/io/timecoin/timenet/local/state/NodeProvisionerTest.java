@@ -31,6 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeProvisionerTest {
     @TempDir private Path folder = Path.of("");
@@ -141,6 +143,22 @@ class NodeProvisionerTest {
 
         assertThat(Files.readString(settings))
                 .contains("encryption: \"required\"", "keepBlocks: 100000", "\"9s\"", ":24351");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2s", "97, 10s"})
+    void theNodesOfALargeNetworkRedialLessOften(int goldReplicas, String maxBackoff) {
+        NetworkFolder network = network();
+        String yaml =
+                TestNetworks.YAML.replace("tier: Gold", "tier: Gold, replicas: " + goldReplicas);
+        NodeFolder node = network.node("gold-0");
+
+        NodeFiles.writeConfiguration(
+                network, TimeNetworkCodec.parse(yaml).getSpec(), node, 24_101, 24_151);
+
+        assertThat(node.configuration())
+                .content()
+                .contains("dialBackoffMax: \"" + maxBackoff + "\"");
     }
 
     @Test
