@@ -22,6 +22,9 @@ final class DialSchedule {
     /** The pause between unanswered dials of a voter. In a larger set it grows, so that the total rate does not. */
     private static final Duration UNANSWERED_PAUSE = Duration.ofSeconds(1);
 
+    /** A rollout's default deadline. A voter that refuses dials for longer is down, and gets the usual backoff. */
+    private static final Duration LONGEST_RESTART = Duration.ofMinutes(10);
+
     private final NodeId local;
     private final PeerSettings settings;
 
@@ -47,12 +50,19 @@ final class DialSchedule {
      * period, because the peer may be unable to dial this node.
      */
     Duration delayWhileUnreachable(DialTarget voter, int voters) {
-        Duration pause =
-                UNANSWERED_PAUSE.multipliedBy(Math.max(voters, FEW_VOTERS)).dividedBy(FEW_VOTERS);
-        Duration delay = jittered(pause, voter.address(), voter.failures);
+        Duration delay = jittered(unansweredPause(voters), voter.address(), voter.failures);
         return voters <= FEW_VOTERS || dialsFirst(voter.id)
                 ? delay
                 : delay.plus(settings.directionGrace());
+    }
+
+    /** Whether a voter that has refused this many dials, each after the pause of an unreachable one, may still be restarting. */
+    static boolean mayBeRestarting(int refusals, int voters) {
+        return unansweredPause(voters).multipliedBy(refusals).compareTo(LONGEST_RESTART) < 0;
+    }
+
+    private static Duration unansweredPause(int voters) {
+        return UNANSWERED_PAUSE.multipliedBy(Math.max(voters, FEW_VOTERS)).dividedBy(FEW_VOTERS);
     }
 
     /** Whether this node dials first: it has the lower id, or the peer's id is unknown. */

@@ -253,7 +253,8 @@ final class Dialer {
         return members.size() > DialSchedule.FEW_VOTERS
                 && members.contains(local.id())
                 && target.configured
-                && schedule.dialsFirst(target.id);
+                && schedule.dialsFirst(target.id)
+                && DialSchedule.mayBeRestarting(target.failures, members.size());
     }
 
     /** Called when the handshake of a dial fails. */

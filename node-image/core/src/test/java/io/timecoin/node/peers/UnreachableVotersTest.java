@@ -150,6 +150,16 @@ class UnreachableVotersTest {
     }
 
     @Test
+    void inALargeSetAVoterThatStaysDownGetsTheBackoff() {
+        RunningTable lower = amongHundredVoters(actors.lowest, actors.highest);
+        for (int i = 0; i < 10; i++) {
+            dialsAfterRefusals(lower, voter);
+        }
+
+        assertThat(dialsAfterRefusals(lower, voter)).isLessThan(4);
+    }
+
+    @Test
     void inALargeSetTheHigherIdLeavesTheDialToTheRestartingVoter() {
         RunningTable higher = amongHundredVoters(actors.highest, actors.lowest);
 
@@ -179,7 +189,8 @@ class UnreachableVotersTest {
 
     /** Returns a table that has dialled its only configured peer. */
     private RunningTable amongHundredVoters(LocalNode local, LocalNode peer) {
-        RunningTable large = actors.table(local, PeerSettings.defaults(), hundredVoters(local, peer));
+        RunningTable large =
+                actors.table(local, PeerSettings.defaults(), hundredVoters(local, peer));
         large.configure(Actors.configured(peer));
         large.pass(PeerSettings.defaults().directionGrace());
         return large;
