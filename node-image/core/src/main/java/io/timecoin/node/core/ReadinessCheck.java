@@ -5,6 +5,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.peers.PresenceTracker;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.sync.SyncDriver;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Computes whether this node is ready (it has caught up and, if it is a voter, takes part in consensus) and whether it
@@ -97,12 +99,14 @@ final class ReadinessCheck {
 
     /** Reports a duplicate key only if so many voters see it that one of them is honest. */
     private Optional<String> duplicateKey(Instant now) {
+        Set<NodeId> reporters = peers.duplicateKeyReporters(now);
+        if (reporters.isEmpty()) {
+            // Each voter's ID costs a hash, and readiness is checked on every connection change.
+            return Optional.empty();
+        }
         MemberSet members = chain.members();
         long witnesses =
-                members.members().stream()
-                        .map(Member::nodeId)
-                        .filter(peers.duplicateKeyReporters(now)::contains)
-                        .count();
+                members.members().stream().map(Member::nodeId).filter(reporters::contains).count();
         return witnesses >= members.honestWitness()
                 ? Optional.of(
                         "shares its key with another process, as "
@@ -116,13 +120,15 @@ final class ReadinessCheck {
         MemberSet members = chain.members();
         long connected = presence.connected();
         int needed = members.contains(own) ? members.quorum() - 1 : 1;
-        boolean isHeard = connected > 0 && connected + presence.relayed(now) >= needed;
-        return connected < needed && !isHeard
-                ? Optional.of(
+        boolean hasEnough =
+                connected >= needed
+                        || (connected > 0 && connected + presence.relayed(now) >= needed);
+        return hasEnough
+                ? Optional.empty()
+                : Optional.of(
                         "is connected with %d other masternodes of %d, and needs %d"
                                         .formatted(connected, members.size(), needed)
-                                + peers.refusal().map(said -> "; " + said.summary()).orElse(""))
-                : Optional.empty();
+                                + peers.refusal().map(said -> "; " + said.summary()).orElse(""));
     }
 
     private Optional<String> behind() {
