@@ -20,10 +20,7 @@ import java.util.Optional;
 /** Polls nodes over HTTP. A failed poll is returned as a value, never thrown. */
 public final class NodeClient implements AutoCloseable {
     /** A node responds from memory, so a slower one is unhealthy. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
-    /** The result of polling one node. */
-    public record PollResult(Health health, boolean ready) {}
+    public static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final HttpClient http =
             HttpClient.newBuilder()
@@ -37,31 +34,30 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * Polls a node's status and readiness.
+     * Polls a node's status.
      *
      * @param rpc the node's RPC endpoint, such as {@code http://127.0.0.1:24101}
      * @param instance the ID of the polled Pod or process
      */
-    public PollResult poll(URI rpc, String instance) {
-        Health health = health(rpc, instance);
-        return switch (health) {
-            case Health.Answered _ -> new PollResult(health, isReady(rpc));
-            case Health.Unreachable _, Health.NotAMasternode _, Health.NotRunning _ ->
-                    new PollResult(health, false);
-        };
+    public Health health(URI rpc, String instance) {
+        return health(rpc, instance, TIMEOUT);
     }
 
-    /** Polls only the status, for a platform that has another source of readiness. */
-    public Health health(URI rpc, String instance) {
+    /** Polls a node that shares its cores with many others, and so may need longer than {@link #TIMEOUT}. */
+    public Health health(URI rpc, String instance, Duration timeout) {
         try {
-            return health(get(rpc, "/status"), instance);
+            HttpRequest request = request(rpc, "/status").timeout(timeout).build();
+            return health(http.send(request, BodyHandlers.ofString()), instance);
         } catch (ProtocolException e) {
             return new Health.NotAMasternode("no HTTP: " + e.getMessage());
+        } catch (HttpConnectTimeoutException e) {
+            return new Health.Unreachable(noAnswer(TIMEOUT));
+        } catch (HttpTimeoutException e) {
+            return new Health.Unreachable(noAnswer(timeout), true);
+        } catch (ConnectException e) {
+            return new Health.Unreachable("connection refused");
         } catch (IOException e) {
-            boolean isSlow =
-                    e instanceof HttpTimeoutException
-                            && !(e instanceof HttpConnectTimeoutException);
-            return new Health.Unreachable(cause(e), isSlow);
+            return new Health.Unreachable(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Health.Unreachable("the request was interrupted");
@@ -80,20 +76,9 @@ public final class NodeClient implements AutoCloseable {
                 : new Health.Unreachable(said, code == HttpURLConnection.HTTP_UNAVAILABLE);
     }
 
-    private boolean isReady(URI rpc) {
-        try {
-            return get(rpc, "/health/ready").statusCode() == HttpURLConnection.HTTP_OK;
-        } catch (IOException away) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     /** Returns the response body of a {@code GET} request to a node. */
     public String text(URI rpc, String path) throws IOException, InterruptedException {
-        return get(rpc, path).body();
+        return http.send(request(rpc, path).build(), BodyHandlers.ofString()).body();
     }
 
     /**
@@ -115,23 +100,13 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    private HttpResponse<String> get(URI rpc, String path)
-            throws IOException, InterruptedException {
-        return http.send(request(rpc, path).GET().build(), BodyHandlers.ofString());
-    }
-
     private static HttpRequest.Builder request(URI rpc, String path) {
         return HttpRequest.newBuilder(new NodeAccess(rpc, Optional.empty()).resolve(path))
                 .timeout(TIMEOUT);
     }
 
-    /** Describes why a request failed, as a sentence fragment. */
-    public static String cause(IOException e) {
-        return switch (e) {
-            case HttpTimeoutException _ -> "no answer within " + TIMEOUT.toSeconds() + " s";
-            case ConnectException _ -> "connection refused";
-            default -> String.valueOf(e.getMessage());
-        };
+    private static String noAnswer(Duration timeout) {
+        return "no answer within " + timeout.toSeconds() + " s";
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class AotTrainingRun {
                 NodeClient client = new NodeClient(context.clock())) {
             new Supervisor(network, driver, context.clock()).reconcile();
             // Poll the console in place of a node: any response exercises the same code.
-            ServedConsole.address(network).ifPresent(address -> client.poll(address, ""));
+            ServedConsole.address(network).ifPresent(address -> client.health(address, ""));
             Health.fromResponse("{}", context.clock().instant(), "");
         }
     }

@@ -297,7 +297,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
         node.setStopped(false);
         try (NodeClient client = new NodeClient(context.clock())) {
             BooleanSupplier answers =
-                    () -> client.poll(ports().rpcUri(slot), "").health() instanceof Health.Answered;
+                    () -> client.health(ports().rpcUri(slot), "") instanceof Health.Answered;
             Poller.until(START_LIMIT, () -> hasExited(node, before) || answers.getAsBoolean());
             if (hasExited(node, before)) {
                 throw CommandException.failed(

@@ -128,8 +128,9 @@ public record NodeTraining(Path java, Clock clock, Consumer<String> say) impleme
     /** Polls like the operator, so that those code paths are trained too. */
     private boolean reached(PortBlock ports) {
         try (NodeClient client = new NodeClient(clock)) {
-            return client.poll(ports.rpcUri(0), "").health() instanceof Health.Answered answer
+            return client.health(ports.rpcUri(0), "") instanceof Health.Answered answer
                     && answer.status().chain().height() >= HEIGHT
+                    && !client.text(ports.rpcUri(0), "/health/ready").isEmpty()
                     && !client.text(ports.rpcUri(0), "/metrics").isEmpty();
         } catch (IOException e) {
             return false;

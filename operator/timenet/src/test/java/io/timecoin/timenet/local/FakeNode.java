@@ -59,7 +59,6 @@ public final class FakeNode {
                                 find(NAME, configuration),
                                 environment.getOrDefault("TIME_NETWORK", "Testnet"));
         server.createContext("/status", exchange -> answer(exchange, status));
-        server.createContext("/health/ready", exchange -> answer(exchange, "{}"));
         server.start();
         System.out.println("fake node runs");
     }

@@ -37,6 +37,11 @@ public sealed interface Health {
     /** There was no process to poll. */
     record NotRunning() implements Health {}
 
+    /** Whether the node answered that it is ready, as its readiness probe would. */
+    default boolean isReady() {
+        return this instanceof Answered answer && answer.status().readiness().ready();
+    }
+
     /** Whether the node accepted the request but did not respond in time. */
     default boolean isSlow() {
         return false;

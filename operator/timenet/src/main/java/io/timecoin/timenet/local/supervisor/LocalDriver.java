@@ -38,6 +38,7 @@ import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +99,12 @@ public final class LocalDriver implements AutoCloseable {
         List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
         Map<String, RevisionTemplate> templates =
                 revisions.load(desired.getSpec(), revisionsInUse());
+        Duration timeout = new PollIntervals(nodeSlots.size()).pollTimeout();
         List<CompletableFuture<Masternode>> looks =
                 nodeSlots.stream()
                         .map(nodeSlot ->
                                 CompletableFuture.supplyAsync(
-                                        () -> poll(nodeSlot, templates), polls))
+                                        () -> poll(nodeSlot, templates, timeout), polls))
                         .toList();
         List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
         RegistrationState registration =
@@ -147,15 +149,18 @@ public final class LocalDriver implements AutoCloseable {
         return ids;
     }
 
-    private Masternode poll(NodeSlot nodeSlot, Map<String, RevisionTemplate> templates) {
+    private Masternode poll(
+            NodeSlot nodeSlot, Map<String, RevisionTemplate> templates, Duration timeout) {
         NodeFolder node = network.node(nodeSlot.name());
         ProcessStep.Facts facts = processes.facts(node);
         Optional<Instance> instance = facts.process().map(LocalDriver::instance);
-        NodeClient.PollResult answer =
+        Health health =
                 facts.alive()
-                        ? client.poll(
-                                ports.rpcUri(node.slot()), instance.map(Instance::id).orElse(""))
-                        : new NodeClient.PollResult(new Health.NotRunning(), false);
+                        ? client.health(
+                                ports.rpcUri(node.slot()),
+                                instance.map(Instance::id).orElse(""),
+                                timeout)
+                        : new Health.NotRunning();
         return new Masternode(
                 nodeSlot.name(),
                 nodeSlot.pool(),
@@ -163,9 +168,9 @@ public final class LocalDriver implements AutoCloseable {
                 facts.wanted(),
                 instance.filter(_ -> facts.alive() || !facts.stopped()),
                 container(node, facts),
-                answer.ready(),
+                health.isReady(),
                 Optional.empty(),
-                answer.health(),
+                health,
                 facts.wanted()
                         .map(templates::get)
                         .map(own -> equivalentTo(own, nodeSlot.pool(), templates.values()))

@@ -102,7 +102,7 @@ final class LocalRegistrar {
         return network.nodes().stream()
                 .filter(node -> node.running().isPresent())
                 .map(node -> node.access(ports))
-                .filter(node -> client.poll(node.uri(), "").ready())
+                .filter(node -> client.health(node.uri(), "").isReady())
                 .findFirst();
     }
 }

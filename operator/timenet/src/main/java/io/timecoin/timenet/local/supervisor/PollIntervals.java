@@ -2,6 +2,7 @@ package io.timecoin.timenet.local.supervisor;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,17 @@ record PollIntervals(int nodes) {
     /** A pause this many times as long as a reconcile leaves the nodes undisturbed for three quarters of the time. */
     private static final int PAUSE_PER_RECONCILE = 3;
 
+    /** With this poll timeout, a reconcile of 100 silent nodes and the pause after it still take less than a minute. */
+    private static final int MAX_TIMEOUT_FACTOR = 3;
+
+    /**
+     * How long a node has to answer a poll. Its share of the cores shrinks as the network grows, and one poll that times out restarts
+     * the measurement of the gates.
+     */
+    Duration pollTimeout() {
+        return times(NodeClient.TIMEOUT, Math.min(Math.ceil(nodes / SMALL), MAX_TIMEOUT_FACTOR));
+    }
+
     /** The time between two reconciles. It grows with the square, since each node's status lists every other node. */
     Duration reconcile(Duration ofSmallNetwork) {
         return times(ofSmallNetwork, Math.pow(nodes / SMALL, 2));
@@ -32,7 +44,9 @@ record PollIntervals(int nodes) {
      * @param lastTook how long the last reconcile took
      */
     Duration reconcileInWave(Duration ofSmallNetwork, Duration lastTook) {
-        Duration byCost = Collections.max(List.of(lastTook.multipliedBy(PAUSE_PER_RECONCILE), ofSmallNetwork));
+        Duration byCost =
+                Collections.max(
+                        List.of(lastTook.multipliedBy(PAUSE_PER_RECONCILE), ofSmallNetwork));
         return Collections.min(List.of(byCost, reconcile(ofSmallNetwork)));
     }
 
@@ -42,7 +56,8 @@ record PollIntervals(int nodes) {
      */
     static boolean isInWave(RolloutStatus rollout, Duration progressDeadline, Instant now) {
         Instant started = rollout.waveStartedAt();
-        return (rollout.step() == RolloutStep.UPGRADING || rollout.step() == RolloutStep.ROLLING_BACK)
+        return (rollout.step() == RolloutStep.UPGRADING
+                        || rollout.step() == RolloutStep.ROLLING_BACK)
                 && !rollout.upgrading().isEmpty()
                 && rollout.from() != null
                 && rollout.pausedAt() == null

@@ -21,7 +21,14 @@ class PollIntervalsTest {
     })
     void duringAWaveThePauseFollowsTheCostOfAReconcileUpToTheUsualInterval(
             int nodes, Duration ofSmallNetwork, Duration lastTook, Duration pause) {
-        assertThat(new PollIntervals(nodes).reconcileInWave(ofSmallNetwork, lastTook)).isEqualTo(pause);
+        assertThat(new PollIntervals(nodes).reconcileInWave(ofSmallNetwork, lastTook))
+                .isEqualTo(pause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, PT1S", "20, PT1S", "21, PT2S", "49, PT3S", "100, PT3S"})
+    void thePollTimeoutGrowsWithTheNodesThatShareTheMachine(int nodes, Duration timeout) {
+        assertThat(new PollIntervals(nodes).pollTimeout()).isEqualTo(timeout);
     }
 
     @ParameterizedTest
