@@ -125,8 +125,10 @@ final class ScaleRound {
         }
     }
 
+    /** Only the upgrades have the default deadline: the start is their yardstick, however long it takes. */
     private Duration start() throws IOException {
-        Path file = writeManifest(Benchmark.IMAGE, "Parallel");
+        Path file =
+                writeManifest(Benchmark.IMAGE, "progressDeadline: " + TIMEOUT.toMinutes() + "m");
         Instant start = now();
         Process command =
                 sandbox.start("up", file.toString(), "--port-base=" + ports.base(), TIMEOUT_OPTION);
@@ -166,7 +168,7 @@ final class ScaleRound {
 
     /** Returns the time until the last wave has passed. The final gate is left out: it waits for 10-minute blocks. */
     private Duration upgrade(String title, String image, String strategy) throws IOException {
-        Path file = writeManifest(image, strategy);
+        Path file = writeManifest(image, "strategy: " + strategy);
         Instant start = now();
         try (UpgradeWatch watch =
                 new UpgradeWatch(sandbox.network(), ports, image, sandbox.context().clock())) {
@@ -313,7 +315,7 @@ final class ScaleRound {
         }
     }
 
-    private Path writeManifest(String image, String strategy) throws IOException {
+    private Path writeManifest(String image, String rollout) throws IOException {
         String manifest =
                 """
                 apiVersion: time-coin.io/v1alpha1
@@ -323,9 +325,9 @@ final class ScaleRound {
                   image: %s
                   chain: {network: Testnet, blockInterval: %dm, genesisTime: "%s"}
                   masternodes: [{name: gold, tier: Gold, replicas: %d}]
-                  rollout: {strategy: %s}
+                  rollout: {%s}
                 """
-                        .formatted(image, BLOCK_INTERVAL.toMinutes(), genesis, size, strategy);
+                        .formatted(image, BLOCK_INTERVAL.toMinutes(), genesis, size, rollout);
         return Files.writeString(sandbox.folder().resolve("scale.yaml"), manifest);
     }
 
