@@ -111,7 +111,8 @@ func throughput(ctx context.Context, payments [][]byte) (float64, error) {
 		return 0, err
 	}
 	start := time.Now()
-	for i := range len(payments) / batch {
+	// A slow machine accepts the batches later than they are due, and so gets fewer of them.
+	for i := 0; i < len(payments)/batch && time.Since(start) < highSeconds*time.Second; i++ {
 		if err := offer(ctx, i%validatorCount, payments[i*batch:(i+1)*batch]); err != nil {
 			return 0, err
 		}
