@@ -57,6 +57,8 @@
     <tests.jvm.timeout>1800</tests.jvm.timeout>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <!-- With C1 alone the default is 48 MB, and the JVM collects garbage again and again to unload code. -->
+    <code.cache>-XX:ReservedCodeCacheSize=256m</code.cache>
     <!-- A release publishes the libraries, and a bill of materials for each program. -->
     <library.skip>false</library.skip>
     <program.skip>true</program.skip>
@@ -434,7 +436,7 @@
           <version>3.5.6</version>
           <configuration>
             <!-- These tests mostly wait: C2 would only take CPU from the processes that they wait for. -->
-            <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 ${code.cache} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${integration-tests.timeout}</junit.jupiter.execution.timeout.default>
@@ -526,7 +528,7 @@
           <includes>
             <include>**/*Test.java</include>
           </includes>
-          <argLine>@{argLine} ${huge.pages} ${tests.jit} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+          <argLine>@{argLine} ${huge.pages} ${tests.jit} ${code.cache} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${tests.excluded}</excludedGroups>
           <forkedProcessTimeoutInSeconds>${tests.jvm.timeout}</forkedProcessTimeoutInSeconds>
