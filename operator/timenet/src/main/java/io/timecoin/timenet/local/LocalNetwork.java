@@ -56,8 +56,8 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     /** A masternode responds within seconds of starting, even on a busy machine. */
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
-    /** An idle supervisor reconciles within a second of being woken, or a few with 100 masternodes. */
-    private static final Duration WAKE_LIMIT = Duration.ofSeconds(10);
+    /** An idle supervisor reconciles within a second of being woken, or 27 s if 100 masternodes are silent. */
+    private static final Duration WAKE_LIMIT = Duration.ofSeconds(30);
 
     @Override
     public String name() {
