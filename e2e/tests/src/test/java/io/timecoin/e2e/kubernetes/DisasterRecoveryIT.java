@@ -22,11 +22,13 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network loses its namespace, and the commands of the manual restore it from an object store. */
@@ -57,6 +59,7 @@ class DisasterRecoveryIT {
     }
 
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // other classes share the machine
     void theChainReturnsFromTheStoreAndAColdWalletSpendsItsCollateral() throws Exception {
         assumeTrue(TestStore.isInstalled(), "needs minio and rclone in PATH");
         network.apply(network.yaml("Delete"));

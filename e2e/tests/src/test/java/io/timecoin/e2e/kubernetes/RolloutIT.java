@@ -250,8 +250,7 @@ class RolloutIT {
                                     console.getFragment().replace("key=", "Bearer "))
                             .POST(HttpRequest.BodyPublishers.noBody())
                             .build();
-            assertThat(http.send(pause, HttpResponse.BodyHandlers.ofString()).statusCode())
-                    .isEqualTo(202);
+            Eventually.await("the operator's answer", () -> isAccepted(http, pause));
             assertThat(network.find().orElseThrow().getSpec().rollout().paused()).isTrue();
         } finally {
             network.patch("{\"spec\": {\"console\": null, \"rollout\": {\"paused\": false}}}");
@@ -264,6 +263,17 @@ class RolloutIT {
                 () ->
                         !network.kubectl("get", "deployments,roles", "-o", "name")
                                 .contains("console"));
+    }
+
+    /** The console withdraws a request that a busy operator leaves unanswered, and says to ask again. */
+    private static boolean isAccepted(HttpClient http, HttpRequest request) {
+        HttpResponse<String> answer =
+                http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        if (answer.body().contains("the operator did not answer")) {
+            return false;
+        }
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
+        return true;
     }
 
     @Test
