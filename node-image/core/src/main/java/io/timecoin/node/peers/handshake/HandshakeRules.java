@@ -67,11 +67,11 @@ public final class HandshakeRules {
     }
 
     private HandshakeResult applyEncryptionPolicy(
-            HandshakeResult judged, boolean offersEncryption) {
+            HandshakeResult result, boolean offersEncryption) {
         if (offersEncryption && encryption.isOffered()) {
             return new Encrypt();
         }
-        return encryption == Encryption.REQUIRED ? notEncrypted() : judged;
+        return encryption == Encryption.REQUIRED ? notEncrypted() : result;
     }
 
     private static Refused notEncrypted() {

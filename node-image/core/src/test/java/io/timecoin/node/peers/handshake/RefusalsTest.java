@@ -44,13 +44,13 @@ class RefusalsTest {
     }
 
     @Test
-    void olderNodesAndReferenceNodesAreToldNothing() {
+    void olderNodesAndReferenceNodesGetNoRefusal() {
         assertThat(answersTo(opening(ofAnotherChain(Capability.COMPACT)))).isEmpty();
         assertThat(answersTo(Actors.referenceHandshake("othernet"))).isEmpty();
     }
 
     @Test
-    void aBannedAddressIsToldNothing() {
+    void aBannedAddressGetsNoRefusal() {
         for (int i = 0; i < PeerSettings.defaults().bans().faults(); i++) {
             acceptor.receiveBadLine(acceptor.accept("10.0.0.2:50000"), LineFault.NOT_JSON);
         }
@@ -59,7 +59,7 @@ class RefusalsTest {
     }
 
     @Test
-    void anAddressOverItsLimitIsToldNothing() {
+    void anAddressOverItsLimitGetsNoRefusal() {
         for (int i = 0; i < PeerSettings.defaults().slots().strangersPerAddress(); i++) {
             actors.dialIn(acceptor, actors.node("follower-" + i, 1), "10.0.0.2:50000");
         }
@@ -68,7 +68,7 @@ class RefusalsTest {
     }
 
     @Test
-    void thePeersWordsAreEscapedAndStayOutOfTheStatus() {
+    void refusalDetailIsEscapedAndOmittedFromTheStatus() {
         RunningTable dialer = dialling(actors.lowest);
 
         dialer.receive(dialer.connected(SEED), refusal("halted", "halted\n\u001b[2J"));

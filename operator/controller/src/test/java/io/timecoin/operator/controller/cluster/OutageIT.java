@@ -49,7 +49,7 @@ class OutageIT {
         @Test
         @Order(1)
         void idleReconcileReadsNothingAndWritesOnlyTheHeight() {
-            cluster.awaitRest();
+            cluster.awaitIdle();
             requests.forget();
             long asked = cluster.nodes.asked();
             long height = cluster.nodes.height();

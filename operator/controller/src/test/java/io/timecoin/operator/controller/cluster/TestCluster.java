@@ -287,7 +287,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Waits until the reconcile that finalized the rollout has ended, which shows when the next one polls the nodes. */
-    void awaitRest() {
+    void awaitIdle() {
         await("finalized", TestCluster::isFinalized);
         long asked = nodes.asked();
         awaitTrue("reconciled again", () -> nodes.asked() > asked);

@@ -71,7 +71,7 @@ class JobOutcomeTest {
     }
 
     @Test
-    void aJobWhosePodWasDeletedSaysSo() {
+    void aJobWhosePodWasDeletedIsReported() {
         assertThat(JobOutcome.failure(FAILED, List.of()))
                 .isEqualTo("its Pod is gone (BackoffLimitExceeded)");
     }

@@ -93,7 +93,7 @@ class PreflightTest {
     }
 
     @Test
-    void aHaltedChainHasNone() {
+    void aHaltedChainHasNoPreflight() {
         Scenario scenario = checkedBy(Optional.of(REFUSED));
         scenario.network.names().forEach(scenario.network::stop);
         scenario.run(Duration.ofMinutes(1));
@@ -104,7 +104,7 @@ class PreflightTest {
     }
 
     @Test
-    void aReturnToAnEarlierImageHasNone() {
+    void aReturnToAnEarlierImageHasNoPreflight() {
         Scenario scenario = checkedBy(Optional.of(new PreflightResult.Passed()));
         scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 

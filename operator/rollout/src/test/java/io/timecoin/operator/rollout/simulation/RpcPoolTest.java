@@ -23,7 +23,7 @@ class RpcPoolTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Closed", "Free"})
-    void theyStartAndUpgradeWithTheMasternodesAndChangeNoQuorum(String admission) {
+    void rpcNodesStartAndUpgradeWithTheMasternodesAndChangeNoQuorum(String admission) {
         Scenario scenario = running(withRpcPool(admission, 2), admission);
         assertThat(requireNonNull(scenario.status().masternodes()).ready()).isEqualTo(6);
         assertThat(requireNonNull(scenario.status().chain()).members()).isEqualTo(4);
@@ -37,7 +37,7 @@ class RpcPoolTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Closed", "Free"})
-    void theirPoolIsAddedGrownAndRemovedWhateverTheChainAdmits(String admission) {
+    void anRpcPoolIsAddedGrownAndRemovedWhateverTheChainAdmits(String admission) {
         Scenario scenario = running(ScalingTest.admitting(admission), admission);
 
         scenario.apply(withRpcPool(admission, 1), Behaviour.GOOD).run(PATIENCE);
@@ -49,7 +49,7 @@ class RpcPoolTest {
     }
 
     @Test
-    void losingAllOfThemCostsNoQuorum() {
+    void losingAllRpcNodesCostsNoQuorum() {
         Scenario scenario = Scenario.running(withRpcPool("Closed", 3));
         long height = scenario.network.height();
 
@@ -71,7 +71,7 @@ class RpcPoolTest {
         "2, CRASHES, ROLLED_BACK, 1",
         "3, NEVER_SYNCS, ROLLED_BACK, 2"
     })
-    void halfOfThemKeepServingThroughAGoodOrBadRollout(
+    void halfOfTheRpcNodesKeepServingThroughAGoodOrBadRollout(
             int nodes, Behaviour image, RolloutStep end, long serving) {
         Scenario scenario = Scenario.running(withRpcPool("Closed", nodes));
         scenario.upgrade("time-node:1.0.1", image).tick();
@@ -85,7 +85,7 @@ class RpcPoolTest {
     }
 
     @Test
-    void theLastOneThatIsReadyWaitsForThoseThatAreNot() {
+    void theLastReadyRpcNodeWaitsForTheUnreadyOnes() {
         Scenario scenario = Scenario.running(withRpcPool("Closed", 2));
         scenario.network.stop("rpc-0");
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).tick();
@@ -95,7 +95,7 @@ class RpcPoolTest {
     }
 
     @Test
-    void theLastOneThatIsReadyWaitsForOneThatWasDownAndIsSlowToReturn() {
+    void theLastReadyRpcNodeWaitsForOneThatWasDownAndIsSlowToReturn() {
         Scenario scenario = upgradingWithABrokenHost().run(PATIENCE);
 
         assertThat(scenario.network.starts("rpc-1")).isEqualTo(1);
@@ -111,7 +111,7 @@ class RpcPoolTest {
     }
 
     @Test
-    void oneThatNeverReturnsDelaysTheOthersForHalfOfTheDeadline() {
+    void anRpcNodeThatNeverReturnsDelaysTheOthersForHalfOfTheDeadline() {
         Scenario scenario = upgradingWithABrokenHost();
 
         Duration delay =

@@ -153,7 +153,7 @@ class SeatingTest {
     }
 
     @Test
-    void aDeadFourthVoterKeepsItsSeatAndStatusSaysSo() {
+    void aDeadFourthVoterKeepsItsSeatAndIsReported() {
         Scenario scenario = seated(4);
         assertThat(condition(scenario.status(), "FaultTolerant"))
                 .endsWith("4 seats tolerate 1 faulty voter");
