@@ -316,7 +316,7 @@ tests:
             exp_annotations:
               summary: The loss of one host or zone would halt the chain
               action: Spread the masternodes over more hosts or zones. The MasternodesSpread condition names the one that holds too many.
-              runbook: docs/troubleshoot.md#conditions
+              runbook: docs/troubleshoot.md#reasons-and-what-to-do
   - name: what a hibernated network cannot change raises no alert, not even a pending one
     interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-# Confines the operator to its own namespace, with no permission outside it: kubectl apply -k manifests/operator-one-namespace
+# Confines the operator to its own namespace, with no permission outside it. Name the registry of its image first: docs/install.md
 # Its permissions in the namespace are those of manifests/operator.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -1,4 +1,4 @@
-# Installs the CRD and the operator: kubectl apply -k manifests/operator
+# Installs the CRD and the operator. Name the registry of its image first: docs/install.md
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

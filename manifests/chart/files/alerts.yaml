@@ -228,4 +228,4 @@ spec:
           annotations:
             summary: The loss of one host or zone would halt the chain
             action: Spread the masternodes over more hosts or zones. The MasternodesSpread condition names the one that holds too many.
-            runbook: docs/troubleshoot.md#conditions
+            runbook: docs/troubleshoot.md#reasons-and-what-to-do
