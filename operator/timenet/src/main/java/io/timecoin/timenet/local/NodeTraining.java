@@ -24,11 +24,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Trains a node image's AOT cache by running a two-node network for a few blocks. The cache, which the JVM writes on
- * exit, then covers startup, handshakes, consensus, storage and HTTP.
+ * Trains a node image's AOT cache by restarting a node of a two-node network, as an upgrade does. The cache, which the
+ * JVM writes on exit, then covers startup from stored data, handshakes, consensus and HTTP.
  *
  * @param say prints progress, and the reason if training fails
  */
@@ -44,10 +48,10 @@ public record NodeTraining(Path java, Clock clock, Consumer<String> say) impleme
               masternodes: [{name: trained, tier: Gold}, {name: partner, tier: Free}]
             """;
 
-    /** The height after which further blocks add nothing to the cache. */
-    private static final long HEIGHT = 3;
+    /** Further blocks add nothing to the cache. */
+    private static final long BLOCKS = 3;
 
-    /** Startup and {@value #HEIGHT} blocks take seconds, or minutes on a heavily loaded machine. */
+    /** Startup and {@value #BLOCKS} blocks take seconds, or minutes on a heavily loaded machine. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
 
     /** Writing the cache on JVM exit also takes seconds. */
@@ -55,7 +59,7 @@ public record NodeTraining(Path java, Clock clock, Consumer<String> say) impleme
 
     @Override
     public boolean train(Image image) {
-        say.accept("training its start, once for this build (about ten seconds)");
+        say.accept("training its start, once for this build (about 15 seconds)");
         try {
             Path folder = Files.createTempDirectory("timenet-training-");
             try (PortClaim ports = PortClaim.any(2)) {
@@ -72,29 +76,49 @@ public record NodeTraining(Path java, Clock clock, Consumer<String> say) impleme
         prepare(network, ports);
         NodeFolder trained = network.node("trained-0");
         NodeFolder partner = network.node("partner-0");
-        Process partnerProcess = start(partner, image.command(java, arguments(partner)));
-        Process process = start(trained, image.trainingCommand(java, arguments(trained)));
-        try {
+        List<String> firstStart = image.command(java, arguments(trained));
+        List<String> restart = image.trainingCommand(java, arguments(trained));
+        try (Running peer = start(partner, image.command(java, arguments(partner)))) {
+            return runFor(1, start(trained, firstStart), peer, ports)
+                    && runFor(BLOCKS, start(trained, restart), peer, ports)
+                    && (Files.exists(image.cache()) || warnNoCache(NodeFailure.of(trained.log())));
+        }
+    }
+
+    /** Lets a node commit this many blocks, and stops it. Returns false, after a warning, if either fails. */
+    private boolean runFor(long blocks, Running node, Running peer, PortBlock ports) {
+        try (node) {
+            NavigableSet<Long> heights = new TreeSet<>();
+            BooleanSupplier isDone =
+                    () -> {
+                        height(ports).ifPresent(heights::add);
+                        return !heights.isEmpty()
+                                && heights.last() - heights.first() >= blocks
+                                && isServing(ports);
+                    };
             boolean ended =
                     Poller.until(
                             RUN_LIMIT,
-                            () ->
-                                    !process.isAlive()
-                                            || !partnerProcess.isAlive()
-                                            || reached(ports));
-            if (!ended || !process.isAlive() || !partnerProcess.isAlive()) {
-                NodeFolder failed = partnerProcess.isAlive() ? trained : partner;
+                            () -> node.hasExited() || peer.hasExited() || isDone.getAsBoolean());
+            if (!ended || node.hasExited() || peer.hasExited()) {
+                Running failed = peer.hasExited() ? peer : node;
                 return warnNoCache("its nodes produced no blocks: " + NodeFailure.of(failed.log()));
             }
-            process.toHandle().destroy();
-            if (!Poller.until(WRITE_LIMIT, () -> !process.isAlive())) {
-                return warnNoCache("the JVM did not write it in time");
-            }
-            return Files.exists(image.cache()) || warnNoCache(NodeFailure.of(trained.log()));
-        } finally {
+            node.process().toHandle().destroy();
+            return Poller.until(WRITE_LIMIT, node::hasExited)
+                    || warnNoCache("its node did not exit in time");
+        }
+    }
+
+    private record Running(Process process, Path log) implements AutoCloseable {
+        boolean hasExited() {
+            return !process.isAlive();
+        }
+
+        @Override
+        public void close() {
             process.destroyForcibly();
-            partnerProcess.destroyForcibly();
-            Poller.until(ProcessStep.GRACE, () -> !process.isAlive() && !partnerProcess.isAlive());
+            Poller.until(ProcessStep.GRACE, this::hasExited);
         }
     }
 
@@ -114,7 +138,7 @@ public record NodeTraining(Path java, Clock clock, Consumer<String> say) impleme
         return List.of("run", "--config", node.configuration().toString());
     }
 
-    private static Process start(NodeFolder node, List<String> command) throws IOException {
+    private static Running start(NodeFolder node, List<String> command) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(node.path().toFile())
@@ -122,15 +146,22 @@ public record NodeTraining(Path java, Clock clock, Consumer<String> say) impleme
                         .redirectOutput(node.log().toFile());
         // A node would refuse variables of other programs, such as TIME_WALLET_PASSPHRASE.
         builder.environment().keySet().retainAll(NodeProcesses.INHERITED);
-        return ChildProcess.start(builder);
+        return new Running(ChildProcess.start(builder), node.log());
     }
 
-    /** Polls like the operator, so that those code paths are trained too. */
-    private boolean reached(PortBlock ports) {
+    /** Returns the trained node's height, if it answers. */
+    private OptionalLong height(PortBlock ports) {
         try (NodeClient client = new NodeClient(clock)) {
             return client.health(ports.rpcUri(0), "") instanceof Health.Answered answer
-                    && answer.status().chain().height() >= HEIGHT
-                    && !client.text(ports.rpcUri(0), "/health/ready").isEmpty()
+                    ? OptionalLong.of(answer.status().chain().height())
+                    : OptionalLong.empty();
+        }
+    }
+
+    /** Polls like the kubelet and Prometheus, so that those code paths are trained too. */
+    private boolean isServing(PortBlock ports) {
+        try (NodeClient client = new NodeClient(clock)) {
+            return !client.text(ports.rpcUri(0), "/health/ready").isEmpty()
                     && !client.text(ports.rpcUri(0), "/metrics").isEmpty();
         } catch (IOException e) {
             return false;

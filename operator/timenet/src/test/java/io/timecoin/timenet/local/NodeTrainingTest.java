@@ -20,7 +20,7 @@ class NodeTrainingTest {
             """
             #!/bin/sh
             case "$*" in
-                *AOTCacheOutput*) exec sleep 600 ;;
+                *trained-0*) exec sleep 600 ;;
                 *) echo "time-node: its port is in use"; exit 1 ;;
             esac
             """;
