@@ -12,7 +12,7 @@ enum FinalityDefect {
     /** A new voter set approves without a lock handover. */
     LOCKS_NOT_TAKEN_OVER(Course.CHANGING, 2),
     /** A single voter's claim to have completed the handover is believed. */
-    ONE_WITNESS(Course.CHANGING, 72),
+    ONE_WITNESS(Course.CHANGING, 0),
     /** A masternode that lost its store waits for a quorum of the previous set, although some of it has left. */
     LEFT_AWAITED(Course.REPLACED, 19),
     /** Blocks carry transactions that only an earlier set has certified. */

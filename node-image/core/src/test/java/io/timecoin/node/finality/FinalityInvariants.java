@@ -4,6 +4,7 @@ import static io.timecoin.node.simulation.Violation.require;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
@@ -28,6 +29,11 @@ final class FinalityInvariants {
     private final Map<Hash, Long> kept = new TreeMap<>();
     private final Map<OutPoint, Set<Hash>> spenders = new HashMap<>();
     private final Map<Hash, Transaction> transactions = new TreeMap<>();
+
+    private final Set<Heard> heard = new HashSet<>();
+
+    /** A masternode has received another, honest one's lock report for a set. */
+    private record Heard(PublicKey by, long set) {}
 
     /** Approvals of a transaction in one set. */
     private record Given(long set, Hash txid) {}
@@ -73,6 +79,20 @@ final class FinalityInvariants {
                     first == null || first.equals(transaction.txid()),
                     spend + " may be spent by " + first + " and by " + transaction.txid());
         }
+    }
+
+    /** Records a lock report that a masternode has received. */
+    void reported(PublicKey to, LockReport report) {
+        if (!sets.isFaulty(report.voter()) && !report.voter().equals(to)) {
+            heard.add(new Heard(to, report.set()));
+        }
+    }
+
+    /** Checks a completed lock handover. Few runs turn one that trusts only faulty masternodes into a double spend. */
+    void adopted(PublicKey by, long set) {
+        require(
+                heard.contains(new Heard(by, set - 1)),
+                "the lock handover to set " + set + " completes without an honest report");
     }
 
     /** Checks a certificate that a node stores. */

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.NetworkType;
@@ -383,6 +384,14 @@ final class FinalityWorld {
     /** Records a sent approval. */
     void approved(ApprovalBatch batch) {
         invariants.approved(batch);
+    }
+
+    void reported(PublicKey to, LockReport report) {
+        invariants.reported(to, report);
+    }
+
+    void adopted(PublicKey by, long set) {
+        invariants.adopted(by, set);
     }
 
     void kept(FinalityCertificate certificate) {

@@ -124,6 +124,7 @@ final class SimulatedApprover implements FinalityChain {
             return;
         }
         if (event instanceof FinalityEvent.Reported(LockReport report)) {
+            world.reported(key(), report);
             reports.understood(report, world.signers(), neededBeside(report.set()))
                     .forEach(part -> step(new FinalityEvent.Reported(part)));
         } else {
@@ -268,13 +269,13 @@ final class SimulatedApprover implements FinalityChain {
         switch (effect) {
             case FinalityEffect.Lock _,
                     FinalityEffect.Contest _,
-                    FinalityEffect.Adopted _,
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,
                     FinalityEffect.ClearReported _,
                     FinalityEffect.LateConflict _,
                     FinalityEffect.Answer _,
                     FinalityEffect.Notify _ -> {}
+            case FinalityEffect.Adopted(long set) -> world.adopted(key(), set);
             case FinalityEffect.FoundEvidence(var evidence) -> world.convicted(evidence.signer());
             case FinalityEffect.Keep(FinalityCertificate certificate) -> world.kept(certificate);
             case FinalityEffect.Report(LockReport report) ->
