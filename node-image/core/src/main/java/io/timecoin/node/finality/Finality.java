@@ -227,7 +227,7 @@ public final class Finality {
 
     /** Returns a request for transactions that others have approved and this node lacks, if there are any. */
     public Optional<FinalityEffect> requestUnknownTransactions() {
-        return early.requestFor(early.unknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
+        return early.requestFor(early.nextUnknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
     }
 
     /** Returns why this masternode currently approves no payments, as a sentence fragment about it. */

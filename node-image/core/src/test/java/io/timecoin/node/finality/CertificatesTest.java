@@ -185,6 +185,19 @@ class CertificatesTest extends ScriptedVoters {
     }
 
     @Test
+    void anInventedTxidDoesNotSendEveryRequestToItsApprover() {
+        take(new FinalityEvent.Approved(world.approvals(invented(1, 1), 2).getFirst()));
+        take(new FinalityEvent.Approved(world.approvals(payment, 2).getLast()));
+
+        assertThat(
+                        Stream.of(take(RESEND), take(RESEND))
+                                .flatMap(effects ->
+                                        only(FinalityEffect.Ask.class, effects).stream()))
+                .extracting(FinalityEffect.Ask::from)
+                .containsExactlyInAnyOrder(List.of(world.key(1)), List.of(world.key(2)));
+    }
+
+    @Test
     void aPaymentIsRequestedFromItsApproversOnceTheyAreAQuorum() {
         FinalityEffect request =
                 new FinalityEffect.Ask(

@@ -8,6 +8,7 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.step.RoundRobin;
 import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
@@ -155,9 +156,10 @@ public final class CompactProposalBuffer {
 
     private void fetchMissing() {
         fetch.accept(
-                waiting.values().stream()
-                        .flatMap(waits -> waits.lacking().stream())
-                        .filter(this::isMissing)
-                        .toList());
+                RoundRobin.merge(
+                        waiting.values().stream()
+                                .map(waits ->
+                                        waits.lacking().stream().filter(this::isMissing).toList())
+                                .toList()));
     }
 }

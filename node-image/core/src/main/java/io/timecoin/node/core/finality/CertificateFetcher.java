@@ -2,21 +2,26 @@ package io.timecoin.node.core.finality;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Motion;
+import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
  * Fetches finality certificates in pages, so that responses do not overwhelm the node. Each voter has at most one open
- * request, no transaction is requested from two voters at once, and a timed-out request goes to another voter.
+ * request, no transaction is requested from two voters at once, and a voter that let a request for it
+ * time out is asked again only after all others.
  */
 final class CertificateFetcher {
     /** Transactions per request: with their certificates, about 300 KB as JSON. */
@@ -28,10 +33,18 @@ final class CertificateFetcher {
     /** A request to one voter. */
     record Page(PublicKey to, List<Hash> txids) {}
 
-    private record OpenRequest(List<Hash> txids, Instant until) {}
+    private record OpenRequest(List<Hash> txids, Instant sentAt) {}
 
     private final Predicate<Hash> isHere;
     private final Map<PublicKey, OpenRequest> open = new TreeMap<>();
+
+    /** The voters that have been asked for each missing certificate since all had their turn. */
+    private final Map<Hash, List<PublicKey>> asked = new LinkedHashMap<>();
+
+    /** The number of each voter's latest timeout among all. */
+    private final Map<PublicKey, Long> lastTimeout = new BoundedMap<>(Motion.MAX_SEATS);
+
+    private long timeouts;
     private List<Hash> wanted = List.of();
 
     /** Creates a fetcher; {@code isHere} tests whether the certificate of a txid has arrived. */
@@ -49,10 +62,16 @@ final class CertificateFetcher {
         return wanted.isEmpty() && open.isEmpty();
     }
 
-    /** Handles a voter's response. If it was useful, the voter may be asked for more at once. */
+    /**
+     * Handles a voter's response. If it was useful, the voter may be asked for the rest at once: a response has a size limit.
+     * A faulty voter can so hold one page for a timeout per certificate.
+     */
     void answered(PublicKey by) {
-        open.computeIfPresent(
-                by, (_, question) -> question.txids().stream().anyMatch(isHere) ? null : question);
+        OpenRequest request = open.get(by);
+        if (request != null && request.txids().stream().anyMatch(isHere)) {
+            open.remove(by);
+            request.txids().forEach(asked::remove);
+        }
     }
 
     /**
@@ -63,47 +82,52 @@ final class CertificateFetcher {
     List<Page> next(List<PublicKey> reachable, Instant now) {
         wanted = wanted.stream().filter(txid -> !isHere.test(txid)).toList();
         open.keySet().retainAll(reachable);
-        List<PublicKey> order = responsiveFirst(reachable, takeExpired(now));
-        Iterator<Hash> unasked = unrequested();
+        expireRequests(now);
+        Set<Hash> unrequested = new LinkedHashSet<>(wanted);
+        asked.keySet().retainAll(unrequested);
+        open.values().forEach(question -> question.txids().forEach(unrequested::remove));
         List<Page> pages = new ArrayList<>();
-        for (PublicKey member : order) {
-            if (unasked.hasNext() && !open.containsKey(member)) {
-                List<Hash> page = take(unasked);
-                open.put(member, new OpenRequest(page, now.plus(REQUEST_TIMEOUT)));
+        for (PublicKey member : responsiveFirst(reachable)) {
+            List<Hash> page =
+                    open.containsKey(member) ? List.of() : take(unrequested, member, reachable);
+            if (!page.isEmpty()) {
+                open.put(member, new OpenRequest(page, now));
                 pages.add(new Page(member, page));
             }
         }
         return pages;
     }
 
-    private Set<PublicKey> takeExpired(Instant now) {
-        Set<PublicKey> silent = new TreeSet<>();
-        open.forEach((member, question) -> {
-            if (!question.until().isAfter(now)) {
-                silent.add(member);
+    private void expireRequests(Instant now) {
+        for (PublicKey member : List.copyOf(open.keySet())) {
+            if (!Cooldown.isRunning(open.get(member).sentAt(), REQUEST_TIMEOUT, now)) {
+                open.remove(member);
+                lastTimeout.put(member, ++timeouts);
             }
-        });
-        open.keySet().removeAll(silent);
-        return silent;
+        }
     }
 
-    private static List<PublicKey> responsiveFirst(List<PublicKey> all, Set<PublicKey> silent) {
-        List<PublicKey> order =
-                new ArrayList<>(all.stream().filter(member -> !silent.contains(member)).toList());
-        all.stream().filter(silent::contains).forEach(order::add);
-        return order;
+    private List<PublicKey> responsiveFirst(List<PublicKey> voters) {
+        return voters.stream()
+                .sorted(Comparator.comparing(voter -> lastTimeout.getOrDefault(voter, 0L)))
+                .toList();
     }
 
-    private Iterator<Hash> unrequested() {
-        Set<Hash> rest = new LinkedHashSet<>(wanted);
-        open.values().forEach(question -> question.txids().forEach(rest::remove));
-        return rest.iterator();
-    }
-
-    private static List<Hash> take(Iterator<Hash> from) {
+    /** Removes and returns the first page of txids for which it is this voter's turn. */
+    private List<Hash> take(Set<Hash> unrequested, PublicKey member, List<PublicKey> reachable) {
         List<Hash> page = new ArrayList<>();
-        while (from.hasNext() && page.size() < PAGE_SIZE) {
-            page.add(from.next());
+        for (Iterator<Hash> txids = unrequested.iterator();
+                txids.hasNext() && page.size() < PAGE_SIZE; ) {
+            Hash txid = txids.next();
+            List<PublicKey> tried = asked.computeIfAbsent(txid, _ -> new ArrayList<>());
+            if (tried.size() >= reachable.size() && tried.containsAll(reachable)) {
+                tried.clear();
+            }
+            if (!tried.contains(member)) {
+                tried.add(member);
+                page.add(txid);
+                txids.remove();
+            }
         }
         return List.copyOf(page);
     }

@@ -33,6 +33,7 @@ import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.step.RoundRobin;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.FinalityProof;
@@ -46,7 +47,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** Connects the {@link Finality} state machine to the chain and the peers. */
 public final class FinalityDriver implements FinalityChain {
@@ -231,8 +231,7 @@ public final class FinalityDriver implements FinalityChain {
     }
 
     private void requestMissing() {
-        requests.setMissing(
-                Stream.concat(lackedByBlocks.stream(), lackedByProposals.stream()).toList());
+        requests.setMissing(RoundRobin.merge(List.of(lackedByBlocks, lackedByProposals)));
         sendRequests();
     }
 

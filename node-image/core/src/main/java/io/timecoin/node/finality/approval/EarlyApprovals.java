@@ -7,6 +7,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.step.BoundedMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class EarlyApprovals {
 
     private final FinalityChain chain;
     private final Map<PublicKey, Map<Hash, ApprovalBatch.Entry>> byVoter = new TreeMap<>();
+    private int turn;
 
     public EarlyApprovals(FinalityChain chain) {
         this.chain = chain;
@@ -69,10 +71,15 @@ public final class EarlyApprovals {
         return taken;
     }
 
-    /** Returns at most {@code limit} txids that others have approved and this node lacks. */
-    public List<Hash> unknown(int limit) {
+    /**
+     * Returns at most {@code limit} txids that others have approved and this node lacks. Each call starts with those of
+     * another voter, because a faulty one may have approved txids that nobody has.
+     */
+    public List<Hash> nextUnknown(int limit) {
+        List<Map<Hash, ApprovalBatch.Entry>> voters = new ArrayList<>(byVoter.values());
+        Collections.rotate(voters, turn++);
         Set<Hash> unknown = new LinkedHashSet<>();
-        for (Map<Hash, ApprovalBatch.Entry> kept : byVoter.values()) {
+        for (Map<Hash, ApprovalBatch.Entry> kept : voters) {
             kept.keySet().stream().limit(limit).forEach(unknown::add);
         }
         return unknown.stream().limit(limit).toList();

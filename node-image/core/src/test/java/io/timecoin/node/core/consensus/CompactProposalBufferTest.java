@@ -57,6 +57,18 @@ class CompactProposalBufferTest {
     }
 
     @Test
+    void aProposalOfManyInventedPaymentsDoesNotHoldUpTheFetchingForAnother() {
+        proposals.add(
+                LEADER,
+                CompactProposal.of(
+                        proposal(List.of(transaction(3), transaction(4), transaction(5)))));
+
+        proposals.add(new ConnectionId(2), CompactProposal.of(proposal(List.of(lacked))));
+
+        assertThat(fetched).hasSize(4).element(1).isEqualTo(lacked.txid());
+    }
+
+    @Test
     void aLargeProposalIsRebuiltInALaterStep() {
         BlockProposal whole =
                 proposal(Collections.nCopies(Slices.DEFAULT.deferredTransactions(), held));

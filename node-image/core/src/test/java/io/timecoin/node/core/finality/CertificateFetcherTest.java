@@ -88,6 +88,74 @@ class CertificateFetcherTest {
     }
 
     @Test
+    void everyVoterIsAskedInTurnWhileRequestsTimeOut() {
+        List<PublicKey> voters =
+                List.of(one, other, new StubSignatures().signer("third").publicKey());
+        requests.setMissing(txids(1));
+
+        List<PublicKey> asked = new ArrayList<>();
+        for (int turn = 0; turn < 6; turn++) {
+            Instant now = START.plus(CertificateFetcher.REQUEST_TIMEOUT.multipliedBy(turn));
+            requests.next(voters, now).forEach(page -> asked.add(page.to()));
+        }
+
+        assertThat(asked.subList(0, 3)).isEqualTo(voters);
+        assertThat(asked.subList(3, 6)).isEqualTo(voters);
+    }
+
+    @Test
+    void inventedTxidsThatKeepAllVotersBusyDoNotPinACertificateToOne() {
+        List<Hash> txids = txids(10 * CertificateFetcher.PAGE_SIZE);
+        requests.setMissing(txids);
+
+        List<Page> pages = new ArrayList<>(requests.next(List.of(one, other), START));
+        pages.addAll(
+                requests.next(List.of(one, other), START.plus(CertificateFetcher.REQUEST_TIMEOUT)));
+
+        assertThat(pages)
+                .filteredOn(page -> page.txids().contains(txids.getFirst()))
+                .extracting(Page::to)
+                .containsExactly(one, other);
+    }
+
+    @Test
+    void theRestOfAPartialAnswerIsAskedOfTheSameVoter() {
+        List<Hash> txids = txids(2);
+        requests.setMissing(txids);
+        requests.next(List.of(one, other), START);
+        here.add(txids.getFirst());
+
+        requests.answered(one);
+
+        assertThat(requests.next(List.of(one, other), START))
+                .containsExactly(new Page(one, txids.subList(1, 2)));
+    }
+
+    @Test
+    void aVoterThatTimedOutIsAskedLastForOtherCertificates() {
+        requests.setMissing(txids(1));
+        requests.next(List.of(one, other), START);
+        requests.setMissing(txids(2).subList(1, 2));
+
+        assertThat(
+                        requests.next(
+                                List.of(one, other),
+                                START.plus(CertificateFetcher.REQUEST_TIMEOUT)))
+                .extracting(Page::to)
+                .containsExactly(other);
+    }
+
+    @Test
+    void aRequestTimesOutWhenTheClockIsSetBack() {
+        requests.setMissing(txids(1));
+        requests.next(List.of(one, other), START);
+
+        assertThat(requests.next(List.of(one, other), START.minusSeconds(3_600)))
+                .extracting(Page::to)
+                .containsExactly(other);
+    }
+
+    @Test
     void whatWasAskedOfOneWhoHasGoneIsAskedOfAnotherAtOnce() {
         requests.setMissing(txids(1));
         requests.next(List.of(one), START);
