@@ -5,7 +5,6 @@ import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.crypto.Hash;
 
 /** An input to {@link HeightConsensus}. Messages must be for its height; the caller buffers others. */
 public sealed interface ConsensusEvent {
@@ -27,7 +26,7 @@ public sealed interface ConsensusEvent {
     record BlockBuilt(Block block) implements ConsensusEvent {}
 
     /** Answers {@link ConsensusEffect.CheckBlock}. */
-    record BlockChecked(Hash block, Validity validity) implements ConsensusEvent {}
+    record BlockChecked(Block block, Validity validity) implements ConsensusEvent {}
 
     /** Answers {@link ConsensusEffect.RequestBlock}, as does a proposal. Unrequested blocks are ignored. */
     record BlockFetched(Block block) implements ConsensusEvent {}

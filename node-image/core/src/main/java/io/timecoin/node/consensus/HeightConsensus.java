@@ -168,7 +168,7 @@ public final class HeightConsensus {
                     rounds.built(block);
                 }
             }
-            case ConsensusEvent.BlockChecked(Hash block, Validity validity) ->
+            case ConsensusEvent.BlockChecked(Block block, Validity validity) ->
                     blocks.setValidity(block, validity);
             case ConsensusEvent.BlockFetched(Block block) -> blocks.supply(block);
         }

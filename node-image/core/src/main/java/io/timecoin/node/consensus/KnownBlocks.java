@@ -1,6 +1,7 @@
 package io.timecoin.node.consensus;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import java.util.List;
@@ -19,21 +20,45 @@ final class KnownBlocks {
     private final SortedSet<Hash> wanted = new TreeSet<>();
     private final SortedSet<Hash> asked = new TreeSet<>();
 
-    /** Adds the block of a proposal. */
+    /** Whether each body here fails to match its header. It is hashed once at most, however many voters send a copy. */
+    private final SortedMap<Hash, Boolean> forged = new TreeMap<>();
+
+    /** Adds a block, unless its hash has a body that it does not replace. */
     void add(Block block) {
-        blocks.putIfAbsent(block.hash(), block);
+        Hash hash = block.hash();
+        wanted.remove(hash);
+        if (replacesForgedBody(block)) {
+            remove(hash);
+        }
+        blocks.putIfAbsent(hash, block);
     }
 
-    /** Adds a block from any peer if it was requested. If it proves invalid, it is requested again only later. */
+    /**
+     * Adds a block from any peer if it was requested, or replaces a forged body with it. If it proves invalid, it is
+     * requested again only later.
+     */
     void supply(Block block) {
-        if (wanted.remove(block.hash())) {
-            blocks.put(block.hash(), block);
+        if (wanted.contains(block.hash()) || blocks.containsKey(block.hash())) {
+            add(block);
         }
     }
 
-    void setValidity(Hash block, Validity validity) {
-        if (checking.remove(block)) {
-            validities.put(block, validity);
+    /** The hash covers only the header, so a faulty voter can send it with other payments. */
+    private boolean replacesForgedBody(Block block) {
+        Hash hash = block.hash();
+        return checked(hash).isEmpty()
+                && find(hash).filter(this::isForged).isPresent()
+                && BlockRules.faultOfBody(block).isEmpty();
+    }
+
+    private boolean isForged(Block held) {
+        return forged.computeIfAbsent(held.hash(), _ -> BlockRules.faultOfBody(held).isPresent());
+    }
+
+    /** Ignores the verdict on a body that has been replaced meanwhile. */
+    void setValidity(Block block, Validity validity) {
+        if (block.equals(blocks.get(block.hash())) && checking.remove(block.hash())) {
+            validities.put(block.hash(), validity);
         }
     }
 
@@ -96,12 +121,15 @@ final class KnownBlocks {
         blocks.keySet().retainAll(hashes);
         validities.keySet().retainAll(hashes);
         checking.retainAll(hashes);
+        forged.keySet().retainAll(hashes);
         wanted.clear();
     }
 
     private void remove(Hash hash) {
         blocks.remove(hash);
         validities.remove(hash);
+        checking.remove(hash);
+        forged.remove(hash);
     }
 
     /**

@@ -296,7 +296,7 @@ class HeightRoundsTest extends OneHeight {
                         votes(
                                 node.step(
                                         new ConsensusEvent.BlockChecked(
-                                                block.hash(),
+                                                block,
                                                 new Validity.Opposed(TestNetwork.utxo(block))))))
                 .containsExactly(TestNetwork.prevote(context, 1, Optional.of(block), fourth));
     }

@@ -70,7 +70,7 @@ abstract class OneHeight {
             HeightConsensus node, int round, Block proposed, Validity validity) {
         List<ConsensusEffect> effects =
                 new ArrayList<>(receive(node, network.proposal(context, round, proposed)));
-        effects.addAll(node.step(new ConsensusEvent.BlockChecked(proposed.hash(), validity)));
+        effects.addAll(node.step(new ConsensusEvent.BlockChecked(proposed, validity)));
         return effects;
     }
 
@@ -93,8 +93,7 @@ abstract class OneHeight {
     }
 
     static List<ConsensusEffect> checked(HeightConsensus node, Block block) {
-        return node.step(
-                new ConsensusEvent.BlockChecked(block.hash(), TestNetwork.validity(block)));
+        return node.step(new ConsensusEvent.BlockChecked(block, TestNetwork.validity(block)));
     }
 
     List<ConsensusEffect> prevote(

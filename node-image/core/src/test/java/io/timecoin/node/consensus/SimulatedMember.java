@@ -263,8 +263,7 @@ final class SimulatedMember {
             case ConsensusEffect.CheckBlock(Block block) ->
                     world.answer(
                             this,
-                            new ConsensusEvent.BlockChecked(
-                                    block.hash(), TestNetwork.validity(block)));
+                            new ConsensusEvent.BlockChecked(block, TestNetwork.validity(block)));
             case ConsensusEffect.RequestBlock(Hash block, List<PublicKey> from) ->
                     from.forEach(voter ->
                             world.send(

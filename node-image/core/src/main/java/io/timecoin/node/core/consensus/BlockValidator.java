@@ -1,6 +1,7 @@
 package io.timecoin.node.core.consensus;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.consensus.ConsensusEvent;
 import io.timecoin.node.consensus.Validity;
 import io.timecoin.node.core.event.NodeEffect;
@@ -9,6 +10,7 @@ import io.timecoin.node.core.finality.FinalityDriver;
 import io.timecoin.node.core.rules.RulesDriver;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.step.RoundRobin;
 import io.timecoin.node.step.Slices;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -34,8 +36,9 @@ final class BlockValidator {
      *
      * @param lacking the txids that had no certificate at the last check; only the first is rechecked after each event,
      *     so a large waiting block costs little
+     * @param matchesHeader whether its body has been found to match its header
      */
-    private record Waiting(Block block, Deque<Hash> lacking) {}
+    private record Waiting(Block block, Deque<Hash> lacking, boolean matchesHeader) {}
 
     private final LocalChain chain;
     private final FinalityDriver finality;
@@ -80,7 +83,8 @@ final class BlockValidator {
                     block.hash(),
                     new Waiting(
                             block,
-                            new ArrayDeque<>(finality.state().contents().uncertified(block))));
+                            new ArrayDeque<>(finality.state().contents().uncertified(block)),
+                            false));
         }
         added.clear();
         requestMissing();
@@ -140,7 +144,7 @@ final class BlockValidator {
                 waiting.remove(hash);
                 verdicts.add(
                         new ConsensusEvent.BlockChecked(
-                                hash, withOwnOpinion(block, validity.get())));
+                                block, withOwnOpinion(block, validity.get())));
             }
         }
         return verdicts;
@@ -152,14 +156,36 @@ final class BlockValidator {
                 : validity;
     }
 
+    /**
+     * Finds the waiting blocks invalid whose body does not match their header, so that consensus fetches the genuine one.
+     * This hashes all txids, and is meant for blocks that have waited for a while.
+     */
+    List<ConsensusEvent> rejectForged() {
+        List<ConsensusEvent> verdicts = new ArrayList<>();
+        for (Waiting waits : List.copyOf(waiting.values())) {
+            Block block = waits.block();
+            if (!waits.matchesHeader() && !waits.lacking().isEmpty()) {
+                waiting.put(block.hash(), new Waiting(block, waits.lacking(), true));
+                BlockRules.faultOfBody(block)
+                        .ifPresent(fault -> {
+                            waiting.remove(block.hash());
+                            verdicts.add(
+                                    new ConsensusEvent.BlockChecked(
+                                            block, new Validity.Invalid(fault)));
+                        });
+            }
+        }
+        return verdicts;
+    }
+
     /** Requests the certificates that are still missing. */
     void requestMissing() {
         finality.request(
-                waiting.entrySet().stream()
-                        .filter(entry -> !committed.contains(entry.getKey()))
-                        .flatMap(entry -> entry.getValue().lacking().stream())
-                        .distinct()
-                        .toList());
+                RoundRobin.merge(
+                        waiting.entrySet().stream()
+                                .filter(entry -> !committed.contains(entry.getKey()))
+                                .map(entry -> entry.getValue().lacking())
+                                .toList()));
     }
 
     /** Resets the state for a new height. */

@@ -229,6 +229,7 @@ public final class ConsensusDriver {
         }
         if (isDeciding(timeout.height())) {
             if (timeout.kind() == ConsensusTimeout.Kind.RESEND) {
+                checks.rejectForged().forEach(this::feed);
                 checks.requestMissing();
             }
             feed(new ConsensusEvent.TimeoutFired(timeout));

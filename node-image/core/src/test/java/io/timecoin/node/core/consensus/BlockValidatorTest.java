@@ -62,6 +62,27 @@ class BlockValidatorTest {
     }
 
     @Test
+    void aWaitingBodyIsRejectedOnlyIfItDoesNotMatchItsHeader() {
+        Block empty = block(RuleSet.FIRST, List.of());
+        Block forged = new Block(empty.header(), block.transactions(), block.masternodeRewards());
+        validator.add(block);
+        validator.add(forged);
+
+        assertThat(validator.rejectForged())
+                .containsExactly(
+                        new ConsensusEvent.BlockChecked(
+                                forged,
+                                new Validity.Invalid(
+                                        "its transactions do not match its Merkle root")));
+
+        assertThat(validator.rejectForged()).isEmpty();
+        assertThat(validator.takeResults()).isEmpty();
+        payments.forEach(payment -> node.approve(payment, 4, 5, 6));
+        assertThat(verdicts(validator.takeResults()))
+                .hasExactlyElementsOfTypes(Validity.Valid.class);
+    }
+
+    @Test
     void aBlockOfRulesThatThisNodeHasNotAgreedToIsOpposed() {
         validator.add(block(RuleSet.SECOND, List.of()));
 
