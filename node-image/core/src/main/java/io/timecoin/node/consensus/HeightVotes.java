@@ -5,6 +5,7 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -22,8 +23,11 @@ final class HeightVotes {
     /** Future rounds kept per voter: as many as an honest voter resends. */
     static final int FUTURE_ROUNDS = 2;
 
-    /** Past rounds whose precommits may still decide. A voter that decided in an older round sends its certificate. */
-    static final int PAST_ROUNDS = 8;
+    /**
+     * Past rounds whose votes may still decide, or show a leader a lock: 13,000 votes with 100 voters. A voter that decided
+     * in an older round sends its certificate, and one that is locked since then proposes its block when it leads.
+     */
+    static final int PAST_ROUNDS = 64;
 
     private final NavigableMap<Integer, RoundVotes> rounds = new TreeMap<>();
     private final int honestWitness;
@@ -86,12 +90,27 @@ final class HeightVotes {
 
     /** Returns a quorum of precommits for a block in any round (line 49). */
     Optional<List<Vote>> commit(int quorum) {
-        return rounds.values().stream()
+        return firstQuorumForBlock(rounds.values(), VoteStep.PRECOMMIT, quorum);
+    }
+
+    /** Returns the latest quorum of prevotes for a block, from round {@code since} to the one before the current. */
+    Optional<List<Vote>> lastPrevoteQuorum(int since, int quorum) {
+        return since >= current
+                ? Optional.empty()
+                : firstQuorumForBlock(
+                        rounds.subMap(since, true, current, false).descendingMap().values(),
+                        VoteStep.PREVOTE,
+                        quorum);
+    }
+
+    private static Optional<List<Vote>> firstQuorumForBlock(
+            Collection<RoundVotes> rounds, VoteStep phase, int quorum) {
+        return rounds.stream()
                 .flatMap(votes ->
                         votes
-                                .agreed(VoteStep.PRECOMMIT, quorum)
+                                .agreed(phase, quorum)
                                 .filter(choice -> choice.block().isPresent())
-                                .map(choice -> votes.all(VoteStep.PRECOMMIT, choice))
+                                .map(choice -> votes.all(phase, choice))
                                 .stream())
                 .findFirst();
     }

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -38,7 +37,7 @@ final class Rounds {
     private final Predicate<PublicKey> heard;
     private final Step<ConsensusEffect> out;
     private final LaggingVoters lagging;
-    private final LaggingVoters unlocked;
+    private final PrevoteGossip gossip;
 
     private ConsensusStep step = ConsensusStep.IDLE;
     private int round;
@@ -65,7 +64,7 @@ final class Rounds {
         this.heard = heard;
         this.out = out;
         this.lagging = new LaggingVoters(context.members());
-        this.unlocked = new LaggingVoters(context.members());
+        this.gossip = new PrevoteGossip(context, votes);
     }
 
     ConsensusStep step() {
@@ -124,26 +123,8 @@ final class Rounds {
                 lagging.sendVotes(messages.key(), entry, votes.votersSince(round).keySet())
                         .forEach(out::add);
             }
-            valid.filter(last -> last.round() == round && round > 0)
-                    .ifPresent(last -> sendPrevotes(messages.key(), last));
+            gossip.resend(messages.key(), round, valid).forEach(out::add);
         });
-    }
-
-    /**
-     * Replaces the paper's gossip: a faulty voter can show a quorum to one node, whose lock then fails later rounds. If
-     * all voters prevoted the block, the honest ones are a quorum that every node sees.
-     */
-    private void sendPrevotes(PublicKey self, ValidBlock last) {
-        VoteTarget block = VoteTarget.prevote(last.block().hash());
-        if (votes.of(round).count(VoteStep.PREVOTE, block) == context.members().size()) {
-            return;
-        }
-        Set<PublicKey> precommitted =
-                votes.of(round).all(VoteStep.PRECOMMIT).stream()
-                        .filter(vote -> vote.block().isPresent())
-                        .map(Vote::voter)
-                        .collect(Collectors.toSet());
-        unlocked.sendVotes(self, last.proof(), precommitted).forEach(out::add);
     }
 
     /** Applies the next enabled rule, or returns false. A rule fires "upon" a state, not upon a message. */
@@ -153,7 +134,8 @@ final class Rounds {
                         || leaveRoundOnNil()
                         || prevote()
                         || precommitBlock()
-                        || precommitNil());
+                        || precommitNil()
+                        || adoptEarlierQuorum());
     }
 
     /** Line 57. Here and below, a timeout of another round or step is stale and does nothing. */
@@ -174,9 +156,7 @@ final class Rounds {
     }
 
     private boolean hasSilentLeader(int ofRound) {
-        PublicKey leader = context.leader(ofRound);
-        return !heard.test(leader)
-                && own.filter(messages -> messages.key().equals(leader)).isEmpty();
+        return !heard.test(context.leader(ofRound)) && !leads(ofRound);
     }
 
     /** A round that failed because its leader is down says nothing about the network's delay, and doubles no timeout. */
@@ -239,7 +219,10 @@ final class Rounds {
         return later.isPresent();
     }
 
-    /** A quorum has precommitted nil, so waiting for line 65 would change nothing (consensus.md, Blocks). */
+    /**
+     * A quorum has precommitted nil, so the round cannot decide (consensus.md, Blocks). The price of not waiting for line 65: a
+     * faulty voter that locks one node just before its timeout fails the next round too, since the others learn it late.
+     */
     private boolean leaveRoundOnNil() {
         RoundVotes now = votes.of(round);
         if (now.count(VoteStep.PRECOMMIT, VoteTarget.NIL) < quorum()) {
@@ -276,9 +259,12 @@ final class Rounds {
 
     private boolean mayPropose() {
         return step == ConsensusStep.PROPOSE
-                && own.filter(messages -> messages.key().equals(context.leader(round)))
-                        .filter(messages -> !messages.hasProposed(round))
-                        .isPresent();
+                && leads(round)
+                && own.filter(messages -> messages.hasProposed(round)).isEmpty();
+    }
+
+    private boolean leads(int ofRound) {
+        return own.filter(messages -> messages.key().equals(context.leader(ofRound))).isPresent();
     }
 
     /** Line 18. A block that is built after its round has ended is ignored; another may be requested later. */
@@ -357,6 +343,25 @@ final class Rounds {
             vote(VoteStep.PRECOMMIT, new VoteTarget(agreed, checked.utxo()));
         }
         return true;
+    }
+
+    /**
+     * Lines 42 and 43 for a quorum that the next leader sees only after its round ({@link PrevoteGossip}). This is safe: the
+     * valid block chooses what is proposed, and changes no lock.
+     */
+    private boolean adoptEarlierQuorum() {
+        Optional<List<Vote>> proof =
+                votes.lastPrevoteQuorum(valid.map(last -> last.round() + 1).orElse(0), quorum());
+        if (proof.isEmpty() || !leads(round + 1)) {
+            return false;
+        }
+        Vote prevote = proof.get().getFirst();
+        Optional<ValidBlock> adopted =
+                obtain(prevote.block().orElseThrow(), gossip.sources(prevote.round()))
+                        .map(checked ->
+                                new ValidBlock(prevote.round(), checked.block(), proof.get()));
+        valid = adopted.or(() -> valid);
+        return adopted.isPresent();
     }
 
     /** Line 44. */

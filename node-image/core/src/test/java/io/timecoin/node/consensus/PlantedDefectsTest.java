@@ -20,7 +20,7 @@ class PlantedDefectsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "NO_LOCK_RULE, 4, 1, 86, two blocks are decided",
+        "NO_LOCK_RULE, 4, 1, 120, two blocks are decided",
         "STATE_LOST_AT_RESTART, 4, 1, 2, a member signs twice",
         "PROOF_OF_LOCK_NOT_VERIFIED, 4, 1, 280, two blocks are decided",
         "QUORUM_OF_HALF, 5, 1, 141, two blocks are decided"
