@@ -302,6 +302,14 @@ class HeightRoundsTest extends OneHeight {
     }
 
     @Test
+    void aVerdictThatNobodyAskedForIsIgnoredForTheBlockOfALaterRoundToo() {
+        HeightConsensus node = opened(fourth);
+        propose(node, 1, block);
+
+        assertThat(nextRoundOnNil(node, 0)).contains(new ConsensusEffect.CheckBlock(block));
+    }
+
+    @Test
     void aVerdictThatNobodyAskedForMakesNoBlockValid() {
         HeightConsensus node = opened(fourth);
         checked(node, block);

@@ -26,6 +26,7 @@ class WithheldPrevotesTest extends OneHeight {
 
         assertThat(sentTo(third, effects))
                 .contains(TestNetwork.prevote(context, 1, Optional.of(block), leader));
+        assertThat(sentTo(leader, effects)).isNotEmpty();
         assertThat(sentTo(second, effects)).isEmpty();
     }
 
@@ -143,6 +144,17 @@ class WithheldPrevotesTest extends OneHeight {
         assertThat(proposals(nextRoundOnNil(node, 2)))
                 .extracting(Proposal::block)
                 .containsExactly(other);
+    }
+
+    @Test
+    void theValidBlockStaysUntilThatOfALaterQuorumHasArrived() {
+        HeightConsensus node = lockedInRoundZero(fourth);
+        skipTo(node, 2);
+        quorumFor(node, 1, other);
+
+        assertThat(proposals(nextRoundOnNil(node, 2)))
+                .extracting(Proposal::block)
+                .containsExactly(block);
     }
 
     @Test
