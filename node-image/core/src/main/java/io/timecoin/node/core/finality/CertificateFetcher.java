@@ -99,12 +99,13 @@ final class CertificateFetcher {
     }
 
     private void expireRequests(Instant now) {
-        for (PublicKey member : List.copyOf(open.keySet())) {
-            if (!Cooldown.isRunning(open.get(member).sentAt(), REQUEST_TIMEOUT, now)) {
-                open.remove(member);
-                lastTimeout.put(member, ++timeouts);
-            }
-        }
+        new TreeMap<>(open)
+                .forEach((member, request) -> {
+                    if (!Cooldown.isRunning(request.sentAt(), REQUEST_TIMEOUT, now)) {
+                        open.remove(member);
+                        lastTimeout.put(member, ++timeouts);
+                    }
+                });
     }
 
     private List<PublicKey> responsiveFirst(List<PublicKey> voters) {
