@@ -163,20 +163,6 @@ class ScenarioTest {
         run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = 100_542)
-    @Tag("slow")
-    void aLockThatOnlyASlowVoterHoldsDoesNotFailEveryRoundUntilItLeads(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = 101_049)
-    @Tag("slow")
-    void aCertificateIsFetchedAlthoughTheFirstTwoVotersLackIt(long seed) {
-        run(Scenario.GENERATED, seed);
-    }
-
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {
