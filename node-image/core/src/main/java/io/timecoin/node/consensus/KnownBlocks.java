@@ -23,7 +23,7 @@ final class KnownBlocks {
     /** Whether each body here fails to match its header. It is hashed once at most, however many voters send a copy. */
     private final SortedMap<Hash, Boolean> forged = new TreeMap<>();
 
-    /** Adds a block, unless its hash has a body that it does not replace. */
+    /** Adds a block. A body with the same hash stays, unless it is forged and this one is genuine. */
     void add(Block block) {
         Hash hash = block.hash();
         wanted.remove(hash);
@@ -55,7 +55,7 @@ final class KnownBlocks {
         return forged.computeIfAbsent(held.hash(), _ -> BlockRules.faultOfBody(held).isPresent());
     }
 
-    /** Ignores the verdict on a body that has been replaced meanwhile. */
+    /** A verdict counts only if it was requested, and is about the body that is here. */
     void setValidity(Block block, Validity validity) {
         if (block.equals(blocks.get(block.hash())) && checking.remove(block.hash())) {
             validities.put(block.hash(), validity);

@@ -157,7 +157,7 @@ final class BlockValidator {
     }
 
     /**
-     * Finds the waiting blocks invalid whose body does not match their header, so that consensus fetches the genuine one.
+     * Rejects each waiting block whose body does not match its header, so that consensus fetches the genuine one.
      * This hashes all txids, and is meant for blocks that have waited for a while.
      */
     List<ConsensusEvent> rejectForged() {

@@ -41,7 +41,7 @@ final class CertificateFetcher {
     /** The voters that have been asked for each missing certificate since all had their turn. */
     private final Map<Hash, List<PublicKey>> asked = new LinkedHashMap<>();
 
-    /** The number of each voter's latest timeout among all. */
+    /** For each voter, the value of {@link #timeouts} at its latest timeout; the lowest is asked first. */
     private final Map<PublicKey, Long> lastTimeout = new BoundedMap<>(Motion.MAX_SEATS);
 
     private long timeouts;
