@@ -2,12 +2,44 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class MachineLockTest {
-    private final MachineLock lock = new MachineLock();
+    private final MachineLock lock = new MachineLock(() -> 0);
+
+    @Test
+    void aThirdClassWaitsForIdleTimeThatLasts() {
+        Deque<Double> samples = new ArrayDeque<>(List.of(1.0, 0.2, 1.0, 1.0, 1.0, 0.2, 0.2, 0.2));
+        MachineLock measuring = new MachineLock(samples::remove);
+
+        measuring.share();
+        measuring.share();
+        assertThat(samples).as("the first two start at any load").hasSize(8);
+
+        measuring.share();
+        assertThat(samples).isEmpty();
+    }
+
+    @Test
+    void onABusyMachineAClassStartsWhenAnotherEnds() {
+        Deque<MachineLock.Share> running = new ArrayDeque<>();
+        MachineLock busy =
+                new MachineLock(() -> {
+                    running.remove().close();
+                    return 1;
+                });
+        running.add(busy.share());
+        running.add(busy.share());
+
+        busy.share();
+
+        assertThat(running).hasSize(1);
+    }
 
     @Test
     void aTestIsAloneOnlyAfterTheOthersIncludingThoseThatStartedMeanwhile() throws Exception {
