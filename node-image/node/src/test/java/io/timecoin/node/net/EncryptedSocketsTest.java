@@ -257,8 +257,7 @@ class EncryptedSocketsTest {
         for (int i = 0; i < each.length; i++) {
             nodes.add(node(i, each[i]));
         }
-        List<ConfiguredPeer> peers = nodes.stream().map(TableNode::asPeer).toList();
-        nodes.forEach(node -> node.configure(peers));
+        TableNode.configureMesh(nodes);
         return nodes;
     }
 

@@ -8,7 +8,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
-import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.peers.api.PeerSettingsBuilder;
@@ -44,7 +43,7 @@ class PeersOverSocketsTest {
     void fourNodesHaveSixConnectionsAndAnswerEachOthersPings() throws Exception {
         start(4, fastSettings(TableNode.LIMIT));
 
-        connectAll();
+        TableNode.configureMesh(nodes);
 
         for (TableNode node : nodes) {
             node.await(snapshot -> isComplete(snapshot, 3));
@@ -64,7 +63,7 @@ class PeersOverSocketsTest {
     void nodesThatAllDialAtOnceLoseNoConnection() throws Exception {
         start(4, fastSettings(Duration.ofNanos(1)));
 
-        connectAll();
+        TableNode.configureMesh(nodes);
 
         for (TableNode node : nodes) {
             node.await(snapshot -> isComplete(snapshot, 3) && isAtRest(snapshot.counters()));
@@ -77,14 +76,14 @@ class PeersOverSocketsTest {
     @Test
     void aPeerThatWasRestartedIsConnectedAgain() throws Exception {
         start(2, fastSettings());
-        connectAll();
+        TableNode.configureMesh(nodes);
         nodes.get(0).await(snapshot -> isComplete(snapshot, 1));
 
         nodes.get(1).close();
         nodes.get(0).await(snapshot -> snapshot.counters().connectionsLost() == 1);
         TableNode again = node(1, 2_000, fastSettings());
         nodes.set(1, again);
-        connectAll();
+        TableNode.configureMesh(nodes);
 
         nodes.get(0).await(snapshot -> isComplete(snapshot, 1));
         again.await(snapshot -> isComplete(snapshot, 1));
@@ -152,11 +151,6 @@ class PeersOverSocketsTest {
 
     private Signer signer(int index) {
         return ed25519.signer(Sha256.hash(Bytes.utf8("node " + index)).bytes());
-    }
-
-    private void connectAll() {
-        List<ConfiguredPeer> peers = nodes.stream().map(TableNode::asPeer).toList();
-        nodes.forEach(node -> node.configure(peers));
     }
 
     private static PeerSettings fastSettings() {

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -76,6 +77,17 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
 
     void configure(List<ConfiguredPeer> peers) {
         step(new PeerEvent.PeersConfigured(peers));
+    }
+
+    /** Makes all nodes peers of each other. None dials before all know it: one that was reached earlier would discover and dial the rest. */
+    static void configureMesh(List<TableNode> nodes) {
+        List<ConfiguredPeer> peers = nodes.stream().map(TableNode::asPeer).toList();
+        CompletableFuture<Void> allQueued = new CompletableFuture<>();
+        for (TableNode node : nodes) {
+            node.onOwner(allQueued::join);
+            node.configure(peers);
+        }
+        allQueued.complete(null);
     }
 
     PeersSnapshot snapshot() throws ExecutionException, InterruptedException {
