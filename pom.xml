@@ -57,7 +57,7 @@
     <tests.jvm.timeout>1800</tests.jvm.timeout>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-    <!-- Simulations run long enough for it, if it inlines less and starts later: with its defaults, compiling costs more than it saves. -->
+    <!-- Simulations run long enough for the optimizing compiler, if it inlines less and starts later: with its defaults, compiling costs more than it saves. -->
     <simulations.jit>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:Tier3InvocationThreshold=1000 -XX:Tier4InvocationThreshold=15000</simulations.jit>
     <!-- With C1 alone the default is 48 MB, and the JVM collects garbage again and again to unload code. -->
     <code.cache>-XX:ReservedCodeCacheSize=256m</code.cache>

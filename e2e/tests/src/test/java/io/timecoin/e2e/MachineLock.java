@@ -35,6 +35,7 @@ public final class MachineLock
     /** These run whatever the load, which may come from other programs. */
     private static final int MIN_CLASSES = 2;
 
+    /** The busy share of all cores. Below it, two cores have room for the blocks and polls of one more network. */
     private static final double BUSY_LOAD = 0.8;
 
     /** The load is a moving average over about this many samples, so that a short wait for a block does not count as idle time. */
