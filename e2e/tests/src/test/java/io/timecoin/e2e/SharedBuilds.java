@@ -3,6 +3,7 @@ package io.timecoin.e2e;
 import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.testcontainers.DockerClientFactory;
 
 /**
  * In a run of all tests, builds the images and releases before the first class starts. Beside running networks they would take several
@@ -23,9 +24,16 @@ public final class SharedBuilds implements BeforeAllCallback {
         Command.atOnce(
                 List.of(
                         SharedImages::ofNodes,
-                        SharedImages::productArchives,
+                        SharedBuilds::buildArchives,
                         CurrentRelease::get,
                         PreviousRelease::buildIfAvailable));
         return this;
+    }
+
+    private static void buildArchives() {
+        SharedImages.productArchives();
+        if (DockerClientFactory.instance().isDockerAvailable()) {
+            SharedImages.testnetArchive();
+        }
     }
 }

@@ -15,6 +15,9 @@ import java.util.Map;
 
 /** This build's images, shared by all tests of a run because a node's AOT training run is slow. */
 public final class SharedImages {
+    /** The tag is specific to the tests, so that loading it into Docker overwrites no other image. */
+    public static final String TESTNET = "time-testnet:1.3.0-containers";
+
     private SharedImages() {}
 
     /** A context with its own directories, which contain this build's images and none of the user's clusters. */
@@ -59,6 +62,15 @@ public final class SharedImages {
     /** The archives of {@code time-node:1.3.0} and {@code time-operator:1.3.0}. */
     public static List<Path> productArchives() {
         return OfProduct.ARCHIVES;
+    }
+
+    private static final class OfTestnet {
+        private static final Path ARCHIVE = archive(TESTNET, Map.of());
+    }
+
+    /** The archive of {@link #TESTNET}. */
+    public static Path testnetArchive() {
+        return OfTestnet.ARCHIVE;
     }
 
     /** Builds the archive of a container image. */

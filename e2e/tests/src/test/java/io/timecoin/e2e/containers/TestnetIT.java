@@ -12,6 +12,7 @@ import io.timecoin.e2e.Command;
 import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Node;
+import io.timecoin.e2e.SharedImages;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
 @Order(9)
 class TestnetIT {
-    private static final String IMAGE = "time-testnet:1.3.0-containers";
+    private static final String IMAGE = SharedImages.TESTNET;
     private static final BigDecimal INITIAL = new BigDecimal("10000");
 
     /** Without AOT caches the start takes about 30 CPU seconds, and beside kind's nodes a container can get as little as a seventh of a core. */
@@ -54,7 +55,7 @@ class TestnetIT {
 
     @BeforeAll
     void loadImage() throws IOException {
-        Docker.load(IMAGE);
+        Docker.load(SharedImages.testnetArchive());
     }
 
     @AfterAll
