@@ -38,8 +38,8 @@ public final class MachineLock
     /** The busy share of all cores. Below it, two cores have room for the blocks and polls of one more network. */
     private static final double BUSY_LOAD = 0.8;
 
-    /** The load is a moving average over about this many samples, so that a short wait for a block does not count as idle time. */
-    private static final int AVERAGED_SAMPLES = 10;
+    /** The load is a moving average over about this many samples, so that a wait for a few blocks or for the disk does not count as idle time. */
+    private static final int AVERAGED_SAMPLES = 30;
 
     private static final Duration SAMPLE_TIME = Duration.ofSeconds(1);
 

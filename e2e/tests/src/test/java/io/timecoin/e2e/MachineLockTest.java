@@ -1,10 +1,10 @@
 package io.timecoin.e2e;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -14,12 +14,14 @@ class MachineLockTest {
 
     @Test
     void aThirdClassWaitsForIdleTimeThatLasts() {
-        Deque<Double> samples = new ArrayDeque<>(List.of(1.0, 0.2, 1.0, 1.0, 1.0, 0.2, 0.2, 0.2));
+        Deque<Double> samples = new ArrayDeque<>(nCopies(5, 0.2));
+        samples.addAll(nCopies(120, 1.0));
+        samples.addAll(nCopies(9, 0.2));
         MachineLock measuring = new MachineLock(samples::remove);
 
         measuring.share();
         measuring.share();
-        assertThat(samples).as("the first two start at any load").hasSize(8);
+        assertThat(samples).as("the first two start at any load").hasSize(134);
 
         measuring.share();
         assertThat(samples).isEmpty();
