@@ -9,6 +9,7 @@ package io.timecoin.cli.context;
  */
 record ProcessStat(String state, boolean isExiting, int threads, long startTicks) {
     private static final String ZOMBIE = "Z";
+    private static final String DEAD = "X";
 
     /** The kernel's flag {@code PF_EXITING}. */
     private static final long EXITING = 0x4;
@@ -29,8 +30,11 @@ record ProcessStat(String state, boolean isExiting, int threads, long startTicks
                 Long.parseLong(fields[START_TICKS]));
     }
 
-    /** The main thread may be a zombie while other threads still hold the process's ports and file locks. */
+    /**
+     * The main thread may be a zombie while other threads still hold the process's ports and file
+     * locks. While it is reaped, a process is dead and then has no threads.
+     */
     boolean hasExited() {
-        return state.equals(ZOMBIE) && threads <= 1;
+        return (state.equals(ZOMBIE) && threads == 1) || state.equals(DEAD) || threads == 0;
     }
 }

@@ -102,7 +102,9 @@ public final class Processes {
 
     /** Whether the process is alive and not a zombie. */
     private static boolean isAlive(ProcessHandle handle) {
-        return handle.isAlive() && stat(handle).filter(ProcessStat::hasExited).isEmpty();
+        // In this order: a process that was just reaped has no stat, like one on a system without
+        // /proc.
+        return stat(handle).filter(ProcessStat::hasExited).isEmpty() && handle.isAlive();
     }
 
     private static Optional<ProcessStat> stat(ProcessHandle handle) {

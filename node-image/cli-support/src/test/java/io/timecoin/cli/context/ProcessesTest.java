@@ -57,6 +57,23 @@ class ProcessesTest {
         assertThat(Processes.find(record, folder)).isEmpty();
     }
 
+    /** Repeated, because the parent must reap the process in the middle of a check. */
+    @Test
+    void aProcessThatEndedDoesNotRunAgainWhileItIsReaped() throws IOException {
+        for (int i = 0; i < 500; i++) {
+            Process killed = new ProcessBuilder("cat").start();
+
+            killed.destroyForcibly();
+            while (Processes.isRunning(killed.pid())) {
+                Thread.onSpinWait();
+            }
+
+            do {
+                assertThat(Processes.isRunning(killed.pid())).isFalse();
+            } while (killed.isAlive());
+        }
+    }
+
     /** A JVM has no working directory once its first thread has exited. Repeated, because the other threads follow quickly. */
     @RepeatedTest(10)
     void aProcessThatVersion100StartedIsFoundUntilItsLastThreadHasExited() throws IOException {
