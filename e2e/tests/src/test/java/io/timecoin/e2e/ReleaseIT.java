@@ -58,14 +58,14 @@ class ReleaseIT {
     }
 
     @Test
-    void theProgramsOfTheArchiveRunWithoutAJdk() throws IOException {
+    void theProgramsOfTheArchiveRunWithoutAJdk() {
         assertThat(installed("timenet", "--version")).startsWith("timenet 1.3.0");
         assertThat(installed("time-cli", "--version")).startsWith("time-cli 1.3.0");
         assertThat(installed("time-node", "--version")).startsWith("time-node 1.3.0");
     }
 
     @Test
-    void aNodeOfTheArchiveHashesAndSigns() throws IOException {
+    void aNodeOfTheArchiveHashesAndSigns() {
         Path key = folder.resolve("key.pem");
 
         assertThat(installed("time-node", "keys", "generate", key.toString()))
@@ -241,8 +241,12 @@ class ReleaseIT {
                 .contains("TIME_VERSION=1.3.0");
     }
 
-    private static String installed(String program, String... arguments) throws IOException {
-        return run(folder.resolve("unpacked/time-1.3.0"), folder, program, arguments);
+    /** With HOME alone, a program would first print a notice if the user who runs the tests has a network or a wallet. */
+    private static String installed(String program, String... arguments) {
+        ProcessBuilder command =
+                bare(folder.resolve("unpacked/time-1.3.0"), folder, program, arguments);
+        command.environment().putAll(Directories.of(Map.of(), folder).asEnvironment());
+        return Command.run(command);
     }
 
     private static String run(Path install, Path home, String program, String... arguments)
