@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.shutdown.ShutdownReason;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.scenario.ShutdownScenarios;
 import java.time.Duration;
@@ -54,6 +55,21 @@ class SlowBlocksTest {
         network.run(Duration.ofMillis(29_900));
         assertThat(stops).isEmpty();
         network.run(Duration.ofSeconds(2));
+
+        assertThat(stops).containsExactly(ShutdownReason.NOT_NEEDED);
+    }
+
+    @Test
+    void aReadyMasternodeStopsWithoutAGrantOnceABlockIsAMinuteOverdue() {
+        runUntil(2, SOON.negated());
+        network.node(3).crash();
+        network.conditions().drop((_, _, message) -> message instanceof BlockVote);
+
+        network.node(0).requestShutdown(stops::add);
+        runUntil(2, Duration.ofSeconds(59));
+        assertThat(stops).isEmpty();
+        assertThat(isReady(network.node(0))).isTrue();
+        network.run(Duration.ofSeconds(5));
 
         assertThat(stops).containsExactly(ShutdownReason.NOT_NEEDED);
     }
