@@ -57,4 +57,5 @@ jobs:
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25"}
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends systemd-container
-      - run: sudo --preserve-env env "PATH=$PATH" ./timenet test e2e/tests -Dit.test=HostsIT -Dmachine.idle=true -Downers.rounds=3
+      - run: sudo --preserve-env env "PATH=$PATH" ./timenet test e2e/tests -Dit.test=HostsIT -Dmachine.idle=true
+      - run: sudo --preserve-env env "PATH=$PATH" ./timenet test e2e/tests -Dit.test=ThreeOwnersIT -Dmachine.idle=true -Downers.rounds=3

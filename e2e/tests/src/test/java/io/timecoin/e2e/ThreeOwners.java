@@ -194,7 +194,7 @@ final class ThreeOwners implements AutoCloseable, Reportable {
         assertThat(stopsAndStarts(began)).isEmpty();
     }
 
-    /** Checks the order of stops and starts, which does not depend on machine load. */
+    /** Checks that the others granted every stop, and that a quorum ran throughout. */
     private void assertQuorumStayed(Instant since) {
         List<String> changes = stopsAndStarts(since);
         String all = String.join("\n", changes);
@@ -235,7 +235,8 @@ final class ThreeOwners implements AutoCloseable, Reportable {
         return logs;
     }
 
-    private void awaitAll() {
+    /** Waits until all masternodes are live and the chain is on schedule. */
+    void awaitAll() {
         Eventually.await(
                 "seven masternodes that make blocks in time",
                 () -> host.isReady() && host.isInTime(INTERVAL) && chain().live() == MASTERNODES);
