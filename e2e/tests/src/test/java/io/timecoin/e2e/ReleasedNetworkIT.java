@@ -71,6 +71,14 @@ class ReleasedNetworkIT {
                         318,
                         "0fd2c82d45c09217cfad174d8771b76c22e59699868ef94f4edde94dc0d09f3e",
                         "487.4875",
+                        1),
+                new Stored(
+                        "abc296e9",
+                        "1.3.0",
+                        5,
+                        182,
+                        "c07444493eb53361db171ac0a48bfc51893a514cf3fd0b93d13357e50279fc57",
+                        "487.4875",
                         1));
     }
 

@@ -56,7 +56,14 @@ class ReleasedWalletTest {
                         AddressBook.EMPTY,
                         List.of(
                                 order(
-                                        "866f0f791eb5f645067fb7747f38133797fed00870c37a61ee05f4c60cd1cd1a"))));
+                                        "866f0f791eb5f645067fb7747f38133797fed00870c37a61ee05f4c60cd1cd1a"))),
+                new Release(
+                        "wallet-abc296e9",
+                        List.of("TIME06eEhRyDSktinLFzLfqoFRtF9Vx71MhSos"),
+                        AddressBook.EMPTY,
+                        List.of(
+                                order(
+                                        "fca9d06a849a524f28dae6071df1fb764517947d476f9b549bf06a1c1885cdba"))));
     }
 
     private static Order order(String txid) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,7 +62,17 @@ class ReleasedNetworkTest {
                     318,
                     "0fd2c82d45c09217cfad174d8771b76c22e59699868ef94f4edde94dc0d09f3e");
 
-    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-01T00:00:00Z");
+    /** The same steps, with {@code known-peers} in each data directory. */
+    private static final Release WITH_KNOWN_PEERS =
+            new Release(
+                    "abc296e9",
+                    "/fixture",
+                    "snapshot",
+                    5,
+                    182,
+                    "c07444493eb53361db171ac0a48bfc51893a514cf3fd0b93d13357e50279fc57");
+
+    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-03T00:00:00Z");
 
     static Stream<Release> releases() {
         return Stream.of(
@@ -80,11 +91,12 @@ class ReleasedNetworkTest {
                         130,
                         "ecd9604e54b74ec5a4893cbd6d4472240adcd32adb673e81915f8d5fb06be70f"),
                 SEATED,
-                WITH_LATEST);
+                WITH_LATEST,
+                WITH_KNOWN_PEERS);
     }
 
     static Stream<Release> releasesWithArchive() {
-        return Stream.of(SEATED, WITH_LATEST);
+        return Stream.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS);
     }
 
     @TempDir private Path folder;
@@ -205,6 +217,16 @@ class ReleasedNetworkTest {
                 .isEqualTo(added)
                 .isNotEqualTo(earlier);
         assertThat(earlier).isDirectory();
+    }
+
+    @Test
+    void theKnownPeersOfANodeAreRead() throws Exception {
+        unpack(WITH_KNOWN_PEERS);
+
+        try (KnownPeersFile file =
+                new KnownPeersFile(nodes.getFirst().configFile().resolveSibling("data"))) {
+            assertThat(file.load()).hasSize(WITH_KNOWN_PEERS.masternodes() - 1);
+        }
     }
 
     /** Runs a command on a node's data. The last argument is the name of a stored file. */
