@@ -30,7 +30,7 @@ final class HostPackages {
                 """,
                 packages.toString(),
                 "next.deb",
-                "1.3.1");
+                "1.4.1");
         return packages;
     }
 }
