@@ -146,7 +146,7 @@ public final class ShutdownCoordinator {
         hasTurn = false;
         boolean ownYes = tryGrant(own, asked);
         int needed = needed(peerView);
-        request = Optional.of(new ShutdownRequest(asked, needed, peerView, ownYes));
+        request = Optional.of(new ShutdownRequest(asked, needed, peerView, ownYes, step.now()));
         send(
                 peerView,
                 new AskToStop(asked, needed, ownWait.map(PendingShutdown::lacking).orElse(0)));
@@ -165,7 +165,7 @@ public final class ShutdownCoordinator {
     }
 
     private void decide(PeerView peerView) {
-        request.map(ShutdownRequest::outcome)
+        request.map(open -> open.outcome(step.now()))
                 .ifPresent(outcome -> {
                     switch (outcome) {
                         case GRANTED -> stop(ShutdownReason.SPARED, peerView);

@@ -1,7 +1,9 @@
 package io.timecoin.node.shutdown;
 
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -18,6 +20,7 @@ final class ShutdownRequest {
     private final long number;
     private final int needed;
     private final int voters;
+    private final Instant sentAt;
     private final SortedSet<PublicKey> open;
     private final SortedSet<PublicKey> staying = new TreeSet<>();
     private final SortedSet<PublicKey> gone = new TreeSet<>();
@@ -30,7 +33,8 @@ final class ShutdownRequest {
      * @param needed how many voters must stay up
      * @param ownYes whether this node has granted its own request
      */
-    ShutdownRequest(long number, int needed, PeerView peerView, boolean ownYes) {
+    ShutdownRequest(long number, int needed, PeerView peerView, boolean ownYes, Instant sentAt) {
+        this.sentAt = sentAt;
         this.number = number;
         this.needed = needed;
         this.open = new TreeSet<>(peerView.asked());
@@ -61,7 +65,14 @@ final class ShutdownRequest {
         staying.removeAll(gone);
     }
 
-    Outcome outcome() {
+    /** A stalled node handles its queued answers before the timer that ends the request, so the age is checked here. */
+    Outcome outcome(Instant now) {
+        if (!Cooldown.isRunning(sentAt, ShutdownCoordinator.REQUEST_TIMEOUT, now)) {
+            expire();
+        }
+        if (isExpired) {
+            return Outcome.REFUSED;
+        }
         if (staying.size() >= needed && isMajority(agreed)) {
             return Outcome.GRANTED;
         }

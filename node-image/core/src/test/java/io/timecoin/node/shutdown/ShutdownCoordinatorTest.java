@@ -194,6 +194,19 @@ class ShutdownCoordinatorTest {
         assertThat(step(received(3, yes()), around(4))).isEmpty();
     }
 
+    @ParameterizedTest(name = "{0} ms after the request")
+    @CsvSource({"1999, true", "2000, false", "7000, false", "-1, false"})
+    void aStalledNodeStopsOnlyOnAnswersToARequestThatHasNotExpired(long millis, boolean stops) {
+        settle(4);
+        sentOnStopRequest(4);
+        answers(4, yes(1), yes(2));
+
+        List<ShutdownEffect> effects =
+                coordinator.step(received(3, yes()), around(4), NOW.plusMillis(millis));
+
+        assertThat(sent(effects)).containsExactly(stops ? new Goodbye() : new StopWithdrawn(1));
+    }
+
     @Test
     void whoHasJustGoneDoesNotStay() {
         settle(4);

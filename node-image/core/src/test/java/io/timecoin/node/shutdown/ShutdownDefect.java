@@ -4,6 +4,7 @@ import io.timecoin.node.wire.StopMessage;
 import io.timecoin.node.wire.StopMessage.Goodbye;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The defects that can be planted in coordinated shutdown. */
@@ -15,7 +16,7 @@ enum ShutdownDefect {
     YES_AFTER_START,
     /** Shuts down without a goodbye. */
     NO_GOODBYE,
-    /** Shuts down on grants that have expired. */
+    /** Shuts down on grants that have expired: neither its timer nor its clock ends a request. */
     STOPS_LATE;
 
     /** Returns the message that is sent instead, if any. */
@@ -27,6 +28,11 @@ enum ShutdownDefect {
                             new StopAnswer(answer.number(), true, answer.stays(), answer.gone()));
             default -> Optional.of(message);
         };
+    }
+
+    /** Returns the time that the node reads instead. */
+    Instant insteadOf(Instant now) {
+        return this == STOPS_LATE ? Instant.EPOCH : now;
     }
 
     /** Returns the delay that is used instead. */

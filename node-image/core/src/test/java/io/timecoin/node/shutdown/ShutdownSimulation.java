@@ -173,7 +173,7 @@ final class ShutdownSimulation {
 
     private void step(Node node, ShutdownEvent event) {
         node.machine
-                .map(machine -> machine.step(event, around(node), clock.now()))
+                .map(machine -> machine.step(event, around(node), defect.insteadOf(clock.now())))
                 .ifPresent(effects -> effects.forEach(effect -> perform(node, effect)));
     }
 
