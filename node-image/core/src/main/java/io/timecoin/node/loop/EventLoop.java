@@ -157,7 +157,7 @@ public final class EventLoop {
         List<NodeTimer> due = timers.takeDue(clock.nanoTime());
         for (NodeTimer timer : due) {
             if (!timer.isSlow()) {
-                step(new NodeEvent.TimerFired(timer), effects);
+                fire(timer, effects);
             }
         }
         flush(effects);
@@ -165,9 +165,16 @@ public final class EventLoop {
         // Last, so that nothing that is ready to be sent waits for them.
         for (NodeTimer timer : due) {
             if (timer.isSlow()) {
-                step(new NodeEvent.TimerFired(timer), effects);
+                fire(timer, effects);
                 flush(effects);
             }
+        }
+    }
+
+    /** After a stall many timers are due at once. One that an earlier one has armed again must not end its new period. */
+    private void fire(NodeTimer timer, List<NodeEffect> effects) {
+        if (!timers.isArmed(timer)) {
+            step(new NodeEvent.TimerFired(timer), effects);
         }
     }
 

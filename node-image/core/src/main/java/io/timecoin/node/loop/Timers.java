@@ -62,6 +62,10 @@ final class Timers<T> {
         return due;
     }
 
+    boolean isArmed(T timer) {
+        return armed.containsKey(timer);
+    }
+
     /** Returns the queue size, including replaced entries. */
     int size() {
         return queue.size();

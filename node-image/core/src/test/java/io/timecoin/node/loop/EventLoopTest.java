@@ -21,6 +21,7 @@ import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.shutdown.ShutdownReason;
+import io.timecoin.node.shutdown.ShutdownTimer;
 import io.timecoin.node.sync.SyncTimer;
 import java.time.Duration;
 import java.time.Instant;
@@ -313,6 +314,42 @@ class EventLoopTest {
         awaitDone(2);
 
         assertThat(done).containsExactly(List.of(persist("payment"), persist("approval")), DIAL);
+    }
+
+    @ParameterizedTest
+    @MethodSource("quickAndSlowTimer")
+    void aDueTimerThatAnEarlierOneArmsAgainFiresOnlyAfterItsNewDelay(NodeTimer rearmed) {
+        NodeTimer earlier = new NodeTimer.Shutdown(new ShutdownTimer.Retry());
+        Duration delay = Duration.ofSeconds(5);
+        List<NodeTimer> fired = new ArrayList<>();
+        machine =
+                event -> {
+                    if (event instanceof NodeEvent.TimerFired(NodeTimer timer)) {
+                        fired.add(timer);
+                        return timer.equals(earlier)
+                                ? List.of(new NodeEffect.Arm(rearmed, delay))
+                                : List.of();
+                    }
+                    return List.of(
+                            new NodeEffect.Arm(earlier, Duration.ZERO),
+                            new NodeEffect.Arm(rearmed, Duration.ZERO));
+                };
+        inbox.add(closed(1));
+
+        loop.tick();
+        assertThat(fired).containsExactly(earlier);
+
+        nanos.addAndGet(delay.toNanos());
+        loop.tick();
+        assertThat(fired).containsExactly(earlier, rearmed);
+        machine = _ -> List.of();
+        owner.start();
+    }
+
+    static List<NodeTimer> quickAndSlowTimer() {
+        return List.of(
+                new NodeTimer.Shutdown(new ShutdownTimer.GrantExpired()),
+                new NodeTimer.SlotOpens(7));
     }
 
     private static void await(CountDownLatch latch) {
