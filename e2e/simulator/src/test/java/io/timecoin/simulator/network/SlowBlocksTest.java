@@ -60,6 +60,23 @@ class SlowBlocksTest {
     }
 
     @Test
+    void aMasternodeThatHasJustBecomeReadyWaitsThroughABriefLossOfItsQuorum() {
+        runUntil(2, SOON);
+        VirtualNode restarted = network.node(0);
+        network.node(3).crash();
+        restarted.crash();
+        network.start(restarted);
+        network.await(Duration.ofSeconds(4), () -> isReady(restarted), "it is ready");
+        network.node(1).crash();
+        network.await(Duration.ofSeconds(1), () -> !isReady(restarted), "it has no quorum");
+
+        restarted.requestShutdown(stops::add);
+        network.run(Duration.ofSeconds(25));
+
+        assertThat(stops).isEmpty();
+    }
+
+    @Test
     void aReadyMasternodeStopsWithoutAGrantOnceABlockIsAMinuteOverdue() {
         runUntil(2, SOON.negated());
         network.node(3).crash();

@@ -115,11 +115,14 @@ final class ShutdownDriver {
                 .ifPresent(key -> handle(new ShutdownEvent.Disconnected(key)));
     }
 
-    /** Records whether the chain has grown. */
+    /** Records whether the chain has grown, and whether a voter that was out of consensus is back, which any event can cause. */
     void recheck() {
-        if (chain.height() != height) {
+        boolean hasGrown = chain.height() != height;
+        if (hasGrown) {
             height = chain.height();
             grewAt = step.now();
+        }
+        if (hasGrown || apartSince.isPresent()) {
             updateParticipation();
         }
     }
