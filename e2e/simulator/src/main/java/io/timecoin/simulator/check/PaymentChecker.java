@@ -26,8 +26,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * Checks the safety of payments in every run (finality.md), at the step that breaks it. Two final spends of a coin take several faults at
@@ -43,6 +45,9 @@ final class PaymentChecker implements NetworkObserver {
 
         /** The payments that its current process has announced as confirmed. */
         final Set<Hash> confirmed = new HashSet<>();
+
+        /** Its head, as of the last write that was checked. */
+        long height;
     }
 
     private final Map<VirtualDisk, History> histories = new HashMap<>();
@@ -61,6 +66,7 @@ final class PaymentChecker implements NetworkObserver {
     @Override
     public void started(VirtualNode node) {
         historyOf(node).confirmed.clear();
+        historyOf(node).height = node.disk().head().height();
         node.disk().load().finality().pending().forEach(payment -> locked(node, payment));
     }
 
@@ -127,7 +133,9 @@ final class PaymentChecker implements NetworkObserver {
         outsideBlocks.forEach((txid, certifiedIn) -> {
             boolean awaitsParent =
                     store.reportedPayment(txid)
-                            .filter(payment -> !payment.awaited().equals(ReportedPayment.UNCHECKED))
+                            .map(ReportedPayment::awaited)
+                            .filter(parent -> !parent.equals(ReportedPayment.UNCHECKED))
+                            .filter(parent -> lacks(node, parent))
                             .isPresent();
             if (certifiedIn < set && !awaitsParent && store.transaction(txid).isEmpty()) {
                 throw new Violation(
@@ -137,8 +145,24 @@ final class PaymentChecker implements NetworkObserver {
         });
     }
 
+    /** The disk already holds the rest of the batch that is being checked, so a lock or block from that rest does not count. */
+    private boolean lacks(VirtualNode node, Hash parent) {
+        FinalityStore store = node.disk().load().finality();
+        History history = historyOf(node);
+        boolean isLocked =
+                history.locked.containsKey(parent) && store.transaction(parent).isPresent();
+        boolean isInLaterBlock =
+                LongStream.rangeClosed(history.height + 1, node.disk().head().height())
+                        .mapToObj(node::block)
+                        .flatMap(Optional::stream)
+                        .flatMap(block -> block.block().transactions().stream())
+                        .anyMatch(payment -> payment.txid().equals(parent));
+        return !isLocked && (isInLaterBlock || !store.isInBlock(parent));
+    }
+
     /** A block spends each output once and holds only final payments, which queries then stop listing as pending. */
     private void committed(VirtualNode node, CertifiedBlock block) {
+        historyOf(node).height = block.height();
         if (block.certificate().round() == RecoveryId.ROUND) {
             hasRecovered = true;
             return;

@@ -47,6 +47,7 @@ public enum Scenario {
     EVERY_PAYMENT(PaymentScenarios::everyPayment),
     DOUBLE_SPENDS(PaymentScenarios::doubleSpends),
     RIVALS_LOCKED_BEFORE_HANDOVER(PaymentScenarios::rivalsLockedBeforeHandover),
+    REPORTED_BEFORE_ITS_PARENT(PaymentScenarios::reportedBeforeItsParent),
     FINAL_AT_ONE_NODE(PaymentScenarios::finalAtOneNode),
     PAYMENTS_OF_ALL_SIZES(CapacityScenarios::allSizes),
     FULL_BLOCK(simulation -> CapacityScenarios.fullBlock(simulation, 1)),

@@ -388,6 +388,23 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(node.lockedTransactions()).containsExactly(reported);
     }
 
+    @Test
+    void aPaymentThatWaitsForAParentIsTakenOverOnceThisNodeHasLockedThatParent() {
+        Transaction parent = world.payment();
+        Transaction rival = world.payments(1).getFirst();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), rival);
+        report(REPORTER, List.of(reported));
+        restart();
+        assertThat(world.disk.reportedPayments().map(ReportedPayment::awaited))
+                .containsExactly(parent.txid());
+        assertThat(approvedAfter(parent)).containsExactly(parent.txid());
+
+        handOver(List.of(parent, reported));
+
+        assertThat(holderOfInput(rival)).contains(reported.txid());
+        assertThat(approvedAfter(rival)).doesNotContain(rival.txid());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void anUncheckedPaymentThatWasLockedSinceKeepsItsLockWhicheverIsCheckedFirst(int index) {

@@ -105,7 +105,11 @@ final class Takeover {
 
     private Optional<Transaction> takeOwn(boolean isApproving) {
         Optional<Transaction> own = locked.findUndecided(ownLocks.remove());
-        own.ifPresent(transaction -> conflicts.take(transaction, isApproving));
+        if (own.isPresent() && conflicts.take(own.get(), isApproving)) {
+            // A payment may have been reported, and have waited, before this node locked its
+            // parent.
+            onOutputsCreated(own.get().txid());
+        }
         return own;
     }
 
