@@ -10,6 +10,7 @@ import io.timecoin.simulator.network.ByzantineLeader;
 import io.timecoin.simulator.network.ByzantineVoter;
 import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.Violation;
+import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -112,6 +113,12 @@ public final class Simulation {
     /** Erases the node's blocks and keeps its signing state. */
     public void resetBlocks(VirtualNode node) {
         node.disk().clearBlocks();
+        invariants.getLast().allowHeightReset(node);
+    }
+
+    /** Replaces the node's blocks with a backup's, and keeps its signing state. */
+    public void restore(VirtualNode node, VirtualDisk backup) {
+        node.disk().restore(backup);
         invariants.getLast().allowHeightReset(node);
     }
 

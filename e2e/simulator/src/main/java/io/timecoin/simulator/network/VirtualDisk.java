@@ -13,6 +13,7 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
@@ -62,11 +63,16 @@ public final class VirtualDisk {
 
     public VirtualDisk(Genesis genesis) {
         this.genesis = genesis;
-        clearBlocks();
+        startAtGenesis();
     }
 
     /** Erases everything except the signing state, like {@code time-node resync}. */
     public void clearBlocks() {
+        payments.abstain(Abstention.afterRepair(payments.abstainsThrough(), height()));
+        startAtGenesis();
+    }
+
+    private void startAtGenesis() {
         blocks.clear();
         certificatesOfPruned.clear();
         unspent.clear();

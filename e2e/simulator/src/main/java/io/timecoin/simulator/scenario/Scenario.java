@@ -28,6 +28,7 @@ public enum Scenario {
     BACKFILL_OF_FEW(BootstrapScenarios::limitedBackfill),
     LOST_DISK(ResyncScenarios::lostDisk),
     RESET_BLOCKS(ResyncScenarios::resetBlocks),
+    RIVAL_AFTER_REPAIR(ResyncScenarios::rivalAfterRepair),
     SLOW_DISK(InfrastructureScenarios::slowDisk),
     FULL_DISK(InfrastructureScenarios::fullDisk),
     MINORITY_PARTITION(InfrastructureScenarios::minorityPartition),

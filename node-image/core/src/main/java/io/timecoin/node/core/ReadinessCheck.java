@@ -70,7 +70,9 @@ final class ReadinessCheck {
                 .or(this::behind)
                 .or(() -> abstaining(now))
                 .map(reason -> new Readiness(false, reason))
-                .orElseGet(() -> new Readiness(true, describeRole() + clockWarning(now)));
+                .orElseGet(() ->
+                        new Readiness(
+                                true, describeRole() + clockWarning(now) + approvalsWarning()));
     }
 
     /** Returns whether the node approves payments, ignoring brief pauses to fetch a block or to let blocks catch up. */
@@ -151,9 +153,14 @@ final class ReadinessCheck {
 
     private Optional<String> abstaining(Instant now) {
         OptionalLong through = driver.abstention().abstainsThrough();
+        String cause =
+                driver.abstention().isBehindRecord()
+                        ? "lacks blocks that it had before a resync, restore or import"
+                        : "has no current signing record";
         return chain.members().contains(own) && through.isPresent()
                 ? Optional.of(
-                        "has no current signing record, and signs again after height "
+                        cause
+                                + ", and signs again after height "
                                 + through.getAsLong()
                                 + wayOutOfStall(now))
                 : Optional.empty();
@@ -178,6 +185,14 @@ final class ReadinessCheck {
         Instant head = Instant.ofEpochSecond(chain.head().timestamp());
         return chain.height() > 0 && head.isAfter(now.plus(NodeStatus.Chain.CLOCK_TOLERANCE))
                 ? ", but the chain is ahead of its clock until " + head
+                : "";
+    }
+
+    /** The node votes meanwhile, so it stays ready. */
+    private String approvalsWarning() {
+        long from = driver.abstention().approvesFrom();
+        return chain.members().contains(own) && chain.height() < from
+                ? "; it approves payments again at height " + from
                 : "";
     }
 

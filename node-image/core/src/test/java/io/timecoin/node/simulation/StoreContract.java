@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What the core may assume of its store (architecture.md). The simulator's disk and the real store both extend it.
@@ -271,6 +273,40 @@ public abstract class StoreContract<S> {
         expected.assertLoaded(found);
         expected.assertReadable(found);
         assertInNoBlock(own, found.finality());
+    }
+
+    @ParameterizedTest(name = "old head {0}")
+    @CsvSource({"0, 0", "1, 1", "2, 1", "7, 6"})
+    void aResyncMakesTheKeyAbstainUntilItsChainIsBackAtTheOldHead(int head, long through) {
+        S store = started();
+        commitEmpty(store, head);
+
+        resync(store);
+
+        assertThat(start(store).finality().abstainsThrough()).isEqualTo(through);
+    }
+
+    @Test
+    void aRestoreMakesTheKeyAbstainUntilItsChainIsBackAtTheOldHead() {
+        S store = started();
+        commitEmpty(store, 7);
+
+        restore(store, started());
+
+        assertThat(start(store).finality().abstainsThrough()).isEqualTo(6);
+    }
+
+    @Test
+    void aFurtherRepairNeverShortensTheAbstention() {
+        S store = started();
+        commitEmpty(store, 7);
+        resync(store);
+
+        resync(store);
+        start(store);
+        restore(store, started());
+
+        assertThat(start(store).finality().abstainsThrough()).isEqualTo(6);
     }
 
     /** Writes a block, an undecided payment with its lock, certificate and report, and all values. */

@@ -391,6 +391,10 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private Optional<ConsensusRecord> consensusRecord() {
+        return consensusRecord(rows);
+    }
+
+    static Optional<ConsensusRecord> consensusRecord(RowReader rows) {
         return rows.get(Column.CONSENSUS, StoreFiles.RECORD)
                 .map(image ->
                         switch (ConsensusRecord.fromBytes(image)) {

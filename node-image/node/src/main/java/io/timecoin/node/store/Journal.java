@@ -12,7 +12,6 @@ import io.timecoin.node.store.codec.JournalEntry;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
-import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.error.StoreException;
 import java.util.ArrayList;
@@ -61,8 +60,8 @@ final class Journal {
             Map<Hash, FinalityCertificate> certificates,
             Map<Hash, Long> pages) {
         /** Returns the locks and transactions as individual rows. */
-        List<StoreFiles.SigningState> signingState() {
-            List<StoreFiles.SigningState> rows = new ArrayList<>();
+        List<SigningState.Entry> signingState() {
+            List<SigningState.Entry> rows = new ArrayList<>();
             locks.forEach((outpoint, lock) ->
                     rows.add(row(Column.LOCKS, Bincode.encode(outpoint), LedgerCodec.lock(lock))));
             transactions.forEach((txid, transaction) ->
@@ -70,8 +69,8 @@ final class Journal {
             return rows;
         }
 
-        private static StoreFiles.SigningState row(Column column, Bytes key, Bytes value) {
-            return new StoreFiles.SigningState(column, new Database.Row(key, value));
+        private static SigningState.Entry row(Column column, Bytes key, Bytes value) {
+            return new SigningState.Entry(column, key, value);
         }
     }
 

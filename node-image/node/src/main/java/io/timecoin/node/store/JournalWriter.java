@@ -157,7 +157,7 @@ public final class JournalWriter {
             return;
         }
         Journal.Evicted evicted = journal.evictBelow(oldest);
-        StoreFiles.putSigningState(writes, evicted.signingState());
+        evicted.signingState().forEach(entry -> entry.put(writes));
         evicted.certificates().values().forEach(this::putStandalone);
         evicted.pages()
                 .forEach((txid, page) ->

@@ -358,6 +358,10 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public long abstainsThrough() {
+        return abstainsThrough(rows);
+    }
+
+    static long abstainsThrough(RowReader rows) {
         return rows.get(
                         Column.CONSENSUS,
                         ABSTAINS,

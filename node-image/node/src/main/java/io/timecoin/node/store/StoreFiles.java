@@ -1,5 +1,6 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -14,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -77,27 +77,26 @@ public final class StoreFiles {
     }
 
     /**
-     * Moves the store aside and creates a new one that inherits only the signing state. Nothing is deleted.
+     * Moves the store aside and creates a new one that inherits only the {@link SigningState}. Nothing is deleted.
      *
      * @param forgetVotes continue even if the signing state is unreadable
      * @return the new location of the old store
      */
     public static Path reset(Path directory, StoreIdentity identity, boolean forgetVotes) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
-            settleReplacement(directory);
-            List<SigningState> promises = readSigningState(directory, forgetVotes);
+            SigningState kept = signingStateToKeep(directory, identity.genesis(), forgetVotes);
+            if (!exists(directory)) {
+                throw StoreException.noStore(directory);
+            }
             try (Database database = Database.create(prepareStaging(directory))) {
                 database.write(writes -> {
                     putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
-                    putSigningState(writes, promises);
+                    kept.put(writes);
                 });
             }
             return replaceWithStaging(directory).orElseThrow();
         }
     }
-
-    /** A row of the key's signing state: its consensus record, locks and approved transactions. */
-    public record SigningState(Column column, Database.Row row) {}
 
     /**
      * Opens a read-only, point-in-time view of the database. The node may be running.
@@ -129,44 +128,16 @@ public final class StoreFiles {
     }
 
     /**
-     * Reads the signing state from a database that may be damaged elsewhere.
+     * Reads what the key takes into a new store; nothing for a directory without a database. The caller must hold the lock.
      *
-     * @param forget treat an unreadable signing state as empty
-     * @throws StoreException if the signing state is unreadable, or there is no database
+     * @param forget leave out the parts that are unreadable
+     * @throws StoreException if a part is unreadable, unless {@code forget} is set
      */
-    private static List<SigningState> readSigningState(Path directory, boolean forget) {
-        Path place = directory.resolve(DATABASE);
-        if (!Files.exists(place)) {
-            throw StoreException.noStore(directory);
-        }
-        try (Database database = Database.open(place)) {
-            return signingState(database);
-        } catch (StoreException e) {
-            if (forget && e.reason() == StoreException.Reason.CORRUPT) {
-                return List.of();
-            }
-            throw e.reason() == StoreException.Reason.CORRUPT
-                    ? StoreException.votesUnreadable(directory, e)
-                    : e;
-        }
-    }
-
-    /** Like {@link #readSigningState}, but empty for a directory without a database. The caller must hold the lock. */
-    public static List<SigningState> signingStateToKeep(Path directory, boolean forget) {
+    public static SigningState signingStateToKeep(Path directory, Genesis genesis, boolean forget) {
         settleReplacement(directory);
-        return exists(directory) ? readSigningState(directory, forget) : List.of();
-    }
-
-    private static List<SigningState> signingState(Database database) {
-        List<SigningState> promises = new ArrayList<>();
-        for (Column column : Column.signingStateColumns()) {
-            database.rows()
-                    .scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)
-                    .forEach(row -> promises.add(new SigningState(column, row)));
-        }
-        // The journal's rows come last, because they are newer.
-        promises.addAll(Journal.read(database.rows()).evictBelow(Long.MAX_VALUE).signingState());
-        return promises;
+        return exists(directory)
+                ? SigningState.read(directory, directory.resolve(DATABASE), genesis, forget)
+                : SigningState.NONE;
     }
 
     /** Renames a database to an unused name in the same directory. */
@@ -287,20 +258,11 @@ public final class StoreFiles {
     }
 
     /** Assigns a copied database to another key, with that key's signing state. */
-    public static void assignKey(Database database, PublicKey key, List<SigningState> promises) {
+    public static void assignKey(Database database, PublicKey key, SigningState kept) {
         database.write(writes -> {
             writes.put(Column.META, PUBLIC_KEY, key.bytes());
-            putSigningState(writes, promises);
+            kept.put(writes);
         });
-    }
-
-    /** Writes a key's signing state. */
-    public static void putSigningState(RowWriter writes, List<SigningState> promises) {
-        promises.forEach(signingState ->
-                writes.put(
-                        signingState.column(),
-                        signingState.row().key(),
-                        signingState.row().value()));
     }
 
     private static void checkIdentity(Path directory, Database database, StoreIdentity identity) {

@@ -8,6 +8,7 @@ import io.timecoin.node.store.db.Database;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  *
  * @param newestFormat the newest format that this node version can migrate to
  * @param prunedBelow the lowest height above genesis whose block is stored
+ * @param abstainsThrough the last height at which the key approves no payments, or 0
  * @param fileBytes bytes in SST files by column family; the newest blocks are still in the write-ahead log
  */
 public record StoreSummary(
@@ -27,9 +29,17 @@ public record StoreSummary(
         Optional<ChainState> head,
         long prunedBelow,
         Optional<ConsensusRecord> consensusRecord,
+        long abstainsThrough,
         SortedMap<String, Long> fileBytes) {
     public StoreSummary {
         fileBytes = Collections.unmodifiableSortedMap(new TreeMap<>(fileBytes));
+    }
+
+    /** Returns the height at which the key approves payments again, if the head is below it. */
+    public OptionalLong approvesFrom() {
+        return abstainsThrough > 0 && head.map(ChainState::height).orElse(0L) <= abstainsThrough
+                ? OptionalLong.of(abstainsThrough + 1)
+                : OptionalLong.empty();
     }
 
     /** Reads a data directory or a backup, even while a node uses it. */
@@ -46,6 +56,7 @@ public record StoreSummary(
                     state.head(),
                     store.lowest(),
                     state.consensusRecord(),
+                    store.ledger().abstainsThrough(),
                     database.fileBytesByFamily());
         }
     }

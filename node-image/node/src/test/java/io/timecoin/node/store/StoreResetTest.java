@@ -52,7 +52,8 @@ class StoreResetTest {
         StoreFiles.reset(directory, chain.identity(), false);
 
         StoreFiles.move(directory, "chain", "chain.next");
-        assertThat(StoreFiles.signingStateToKeep(directory, false)).isNotEmpty();
+        assertThat(StoreFiles.signingStateToKeep(directory, chain.genesis(), false))
+                .isNotSameAs(SigningState.NONE);
 
         StoreFiles.move(directory, "chain", "chain.next");
         try (ChainStore store = ChainStore.open(directory, chain.identity())) {

@@ -199,14 +199,14 @@ public record NodeStatus(
         /** A node that does not report it is assumed to approve. */
         public static final Payments UNTOLD = new Payments(true, "", false);
 
-        /** The reason reported by a masternode that has lost its store. It must match the text of release 1.0.0. */
+        /** The reason reported by a masternode whose store was lost or repaired. It must match the text of release 1.0.0. */
         public static final String ABSTAINS =
                 "lacks the record of what its key has approved, and waits until blocks carry that";
 
         /** The prefix of the reason reported by a masternode with a full mempool. */
         public static final String BUSY = "refuses payments as BUSY until a block makes room: ";
 
-        /** Whether approvals are suspended by a lost store or a full mempool, which later blocks resolve. */
+        /** Whether approvals are suspended by a lost or repaired store or a full mempool, which later blocks resolve. */
         public boolean waitsForBlocks() {
             return !approves && (reason.equals(ABSTAINS) || reason.startsWith(BUSY));
         }

@@ -92,7 +92,7 @@ public final class DoubleSignProtection {
 
     /** Whether the store holds every vote and lock of the key, and the blocks below them. */
     public boolean isIntact() {
-        return signedAbove().isEmpty() && allowsApprovals(chain.height());
+        return allowsApprovals(chain.height());
     }
 
     /** Ends the abstention: the key signed the recovery that led to the head, and nothing yet in the new voter set. */
@@ -123,7 +123,7 @@ public final class DoubleSignProtection {
         if (through.isEmpty()) {
             through = OptionalLong.of(hasSignedRecently() ? chain.height() + ABSTAINED_HEIGHTS : 0);
             if (through.getAsLong() > 0) {
-                approvesAbove = through.getAsLong() + NodeStatus.Chain.RECENT;
+                approvesAbove = Abstention.afterLoss(approvesAbove, chain.height());
                 step.add(new Write.Abstain(approvesAbove));
             }
         }
@@ -140,13 +140,28 @@ public final class DoubleSignProtection {
                 : OptionalLong.empty();
     }
 
+    /** Whether the key has signed beyond the next height, which means that its blocks were replaced. */
+    public boolean isBehindRecord() {
+        return signedAbove().isPresent();
+    }
+
     /**
-     * Whether the key may approve transactions and send lock reports. If the locks of its earlier approvals may be
-     * lost, it waits until blocks include the payments that it helped to certify. A masternode that left before it
+     * Returns the lowest height at which the key may approve payments. A record proves that the key had committed the block
+     * below it; in a store that a release before 1.4.0 has repaired, that is the only trace of the old head.
+     */
+    public long approvesFrom() {
+        return Math.max(
+                approvesAbove > 0 ? approvesAbove + 1 : 0,
+                newest.map(record -> record.height() - 1).orElse(0L));
+    }
+
+    /**
+     * Whether the key may approve transactions and send lock reports. For each earlier approval it needs the lock, or the
+     * block that spent the coin (finality.md, Approving after a repair). A masternode that left before it
      * signed anything has no record either, but the others need its lock report.
      */
     boolean allowsApprovals(long height) {
-        if (approvesAbove > 0 && height <= approvesAbove) {
+        if (height < approvesFrom()) {
             return false;
         }
         return hasRecord

@@ -73,7 +73,7 @@ public sealed interface Write extends NodeEffect {
     /** Deletes all reported payments. */
     record ClearReported() implements Write {}
 
-    /** Records that the key approves no payments up to this height, because its earlier locks are lost; 0 clears it. */
+    /** Records that the key approves no payments up to this height, because it lacks earlier locks or blocks; 0 clears it. */
     record Abstain(long through) implements Write {}
 
     /** Replaces the stored recovery state. */

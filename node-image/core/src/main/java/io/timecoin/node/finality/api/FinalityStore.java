@@ -44,6 +44,6 @@ public interface FinalityStore {
     /** Returns the latest voter set for which the lock handover is complete; the genesis set is 0. */
     long adopted();
 
-    /** Returns the last height at which the key must not approve payments because its locks were lost, or 0. */
+    /** Returns the last height at which the key must not approve payments because it lacks earlier locks or blocks, or 0. */
     long abstainsThrough();
 }

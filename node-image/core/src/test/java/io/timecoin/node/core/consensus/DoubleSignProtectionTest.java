@@ -120,6 +120,39 @@ class DoubleSignProtectionTest {
     }
 
     @Test
+    void aKeyApprovesNothingUntilItHasTheBlockBelowItsRecord() {
+        DoubleSignProtection guard =
+                start(voter, voter, Optional.of(locked(HEAD + 5, Optional.empty())));
+
+        assertThat(guard.isBehindRecord()).isTrue();
+        assertThat(guard.allowsApprovals(HEAD + 3)).isFalse();
+        assertThat(guard.allowsApprovals(HEAD + 4)).isTrue();
+    }
+
+    @Test
+    void aRepairedKeyWhoseRecordIsBelowItsOldHeadVotesButApprovesOnlyFromThatHead() {
+        disk.abstain(Abstention.afterRepair(0, HEAD + 5));
+        DoubleSignProtection guard =
+                start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
+
+        assertThat(guard.isBehindRecord()).isFalse();
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+        assertThat(guard.allowsApprovals(HEAD + 4)).isFalse();
+        assertThat(guard.allowsApprovals(HEAD + 5)).isTrue();
+    }
+
+    @Test
+    void theAbstentionForALostRecordDoesNotShortenThatOfARepair() {
+        disk.abstain(APPROVES_ABOVE + 1);
+        DoubleSignProtection guard = start(voter, voter, Optional.empty());
+
+        assertThat(guard.allows(HEAD + 1)).isFalse();
+
+        assertThat(guard.allowsApprovals(APPROVES_ABOVE + 1)).isFalse();
+        assertThat(step.end()).containsExactly(new Write.Abstain(APPROVES_ABOVE + 1));
+    }
+
+    @Test
     void aRecordThatLacksAPrecommitOfACertificateIsStale() {
         List<ConsensusRecord> stale =
                 List.of(

@@ -6,10 +6,12 @@ import io.timecoin.node.app.runtime.GenesisBootstrap;
 import io.timecoin.node.app.runtime.SystemClock;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.StoreFiles;
+import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.Backup;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.DoubleConsumer;
 import picocli.CommandLine.Command;
@@ -40,6 +42,14 @@ public abstract class DataCommand implements Callable<Integer> {
     /** Returns a callback that prints the progress of a UTXO set scan to standard error. */
     DoubleConsumer progress() {
         return new UtxoScanProgress(spec.commandLine().getErr()::println, System::nanoTime);
+    }
+
+    /** Returns the end of the summary of a command that has replaced the store; empty if the key approves at once. */
+    static String describeAbstention(Path directory) {
+        OptionalLong from = StoreSummary.read(directory).approvesFrom();
+        return from.isPresent()
+                ? "; as a voter it approves payments again at height " + from.getAsLong()
+                : "";
     }
 
     /** Runs the command and returns a one-line summary. */
@@ -113,6 +123,7 @@ public abstract class DataCommand implements Callable<Integer> {
                 long height = Backup.rewind(directory, setup.identity());
                 told.append("; the chain continues from height ").append(height);
             }
+            told.append(describeAbstention(directory));
             aside.ifPresent(old -> told.append("; the old data is in ").append(old));
             return told.toString();
         }
@@ -164,7 +175,10 @@ public abstract class DataCommand implements Callable<Integer> {
         @Override
         String execute(NodeSetup setup, Path directory) {
             Path aside = StoreFiles.reset(directory, setup.identity(), votes.areForgotten());
-            return "the old data is in " + aside + "; the next start syncs from scratch";
+            return "the old data is in "
+                    + aside
+                    + "; the next start syncs from scratch"
+                    + describeAbstention(directory);
         }
     }
 

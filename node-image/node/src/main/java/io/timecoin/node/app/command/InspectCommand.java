@@ -36,6 +36,7 @@ public final class InspectCommand implements Callable<Integer> {
         out.println(
                 "signed: "
                         + summary.consensusRecord().map(InspectCommand::describe).orElse("none"));
+        summary.approvesFrom().ifPresent(height -> out.println("approvesFrom: " + height));
         out.println("fileBytes:");
         summary.fileBytes().forEach((kind, bytes) -> out.printf("  %s: %d%n", kind, bytes));
         return NodeExitCode.STOPPED;

@@ -99,6 +99,7 @@ public final class SnapshotCommand {
             return directory
                     + ": "
                     + describe(restored.summary())
+                    + describeAbstention(directory)
                     + restored.aside().map(aside -> "; the old data is in " + aside).orElse("");
         }
     }

@@ -7,6 +7,7 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.JournalWriter;
+import io.timecoin.node.store.SigningState;
 import io.timecoin.node.store.StorageFormats;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.StoreIdentity;
@@ -66,14 +67,14 @@ public final class Backup {
                 Database source = StoreFiles.openForReading(backup)) {
             StorageFormats.KNOWN.check(backup, source);
             StoreFiles.checkGenesis(backup, source, identity.genesis().hash());
-            List<StoreFiles.SigningState> promises =
-                    StoreFiles.signingStateToKeep(directory, forgetVotes);
+            SigningState kept =
+                    StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
             Path unfinished = StoreFiles.prepareStaging(directory);
             source.copyTo(unfinished, Column.CONSENSUS);
             try (Database copy = Database.open(unfinished)) {
                 // Otherwise the locks in the copy's journal would hide this key's locks.
                 JournalWriter.empty(copy);
-                StoreFiles.assignKey(copy, identity.key(), promises);
+                StoreFiles.assignKey(copy, identity.key(), kept);
             }
             verifyUnfinished(directory, verifier);
             return StoreFiles.replaceWithStaging(directory);

@@ -14,6 +14,7 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.CommitWriter;
 import io.timecoin.node.store.ParallelAccumulator;
+import io.timecoin.node.store.SigningState;
 import io.timecoin.node.store.SnapshotVerifier;
 import io.timecoin.node.store.StorageFormats;
 import io.timecoin.node.store.StoreFiles;
@@ -117,11 +118,11 @@ public final class Snapshot {
         try (SnapshotFile.In in = SnapshotFile.open(file);
                 DirectoryLock _ = DirectoryLock.acquire(directory)) {
             SnapshotVerifier.VerifiedHead proven = new SnapshotVerifier(file, verifier).read(in);
-            List<StoreFiles.SigningState> promises =
-                    StoreFiles.signingStateToKeep(directory, forgetVotes);
+            SigningState signingState =
+                    StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
             Summary summary;
             try {
-                summary = bulkLoad(in, file, directory, identity, proven, promises, progress);
+                summary = bulkLoad(in, file, directory, identity, proven, signingState, progress);
             } catch (StoreException e) {
                 StoreFiles.removeStaging(directory);
                 throw e;
@@ -136,7 +137,7 @@ public final class Snapshot {
             Path directory,
             StoreIdentity identity,
             SnapshotVerifier.VerifiedHead proven,
-            List<StoreFiles.SigningState> promises,
+            SigningState signingState,
             DoubleConsumer progress) {
         try (Database database = Database.createForBulkLoad(StoreFiles.prepareStaging(directory))) {
             Outputs outputs =
@@ -152,7 +153,7 @@ public final class Snapshot {
                                 ChainStore.wrap(directory, database),
                                 StorageFormats.KNOWN.oldest())
                         .startFromSnapshot(CertifiedBlock.genesis(identity.genesis()), proven, sum);
-                StoreFiles.putSigningState(writes, promises);
+                signingState.put(writes);
             });
             database.flush();
             return outputs.summary(proven.block());

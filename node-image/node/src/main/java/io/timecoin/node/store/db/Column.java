@@ -83,9 +83,4 @@ public enum Column {
     static List<Column> indexes() {
         return List.of(OWNERS, PLACES, SPENDERS, OWNER_HISTORY);
     }
-
-    /** Returns the columns that, with the journal, hold the signing state. Resets and rebuilds must keep them. */
-    public static List<Column> signingStateColumns() {
-        return List.of(CONSENSUS, LOCKS, PENDING);
-    }
 }

@@ -1,0 +1,34 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.status.NodeStatus;
+
+/**
+ * Computes the last height at which a key approves no payments, after its store has lost what would refuse a rival
+ * (finality.md, Approving after a repair). In arguments and results, 0 means that the key does not abstain. No result is
+ * below the stored height: only a rewind or a recovery shortens an abstention.
+ */
+public final class Abstention {
+    /** Outlasts the two heights that the key may have signed unnoticed, and the blocks in which its last payments are due. */
+    private static final int BLOCKS_AFTER_LOSS =
+            DoubleSignProtection.ABSTAINED_HEIGHTS + NodeStatus.Chain.RECENT;
+
+    private Abstention() {}
+
+    /**
+     * For a store whose blocks are replaced. A commit deletes the locks of the coins that it spends, so the key waits until its
+     * chain is back at the old head.
+     */
+    public static long afterRepair(long stored, long oldHead) {
+        // Block 1 can hold payments too, and 0 cannot express a wait for it.
+        return Math.max(stored, oldHead == 1 ? 1 : oldHead - 1);
+    }
+
+    /**
+     * For a store whose locks or head are lost.
+     *
+     * @param height the highest block that the key may have committed
+     */
+    public static long afterLoss(long stored, long height) {
+        return Math.max(stored, height + BLOCKS_AFTER_LOSS);
+    }
+}

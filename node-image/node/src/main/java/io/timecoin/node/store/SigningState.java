@@ -1,0 +1,160 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.consensus.Abstention;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.error.StoreException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What a key takes from its store into the one that replaces it: its consensus record, recovery state, locks and approved
+ * transactions, and the {@link Abstention} that stands in for the blocks left behind.
+ */
+public final class SigningState {
+    /** The state of a key that has no store. */
+    static final SigningState NONE = new SigningState(List.of(), 0);
+
+    private final List<Entry> entries;
+    private final long abstainsThrough;
+
+    /** A row with its column. */
+    record Entry(Column column, Bytes key, Bytes value) {
+        void put(RowWriter writes) {
+            writes.put(column, key, value);
+        }
+    }
+
+    private SigningState(List<Entry> entries, long abstainsThrough) {
+        this.entries = List.copyOf(entries);
+        this.abstainsThrough = abstainsThrough;
+    }
+
+    /**
+     * Reads it from a database that may be damaged elsewhere.
+     *
+     * @param forget leave out the parts that are unreadable
+     * @throws StoreException if a part is unreadable, unless {@code forget} is set
+     */
+    static SigningState read(Path directory, Path place, Genesis genesis, boolean forget) {
+        Reader reader = new Reader(directory, genesis, forget);
+        Optional<Database> opened = reader.signingPart(() -> Database.open(place));
+        if (opened.isEmpty()) {
+            return new SigningState(List.of(), Abstention.afterLoss(0, heightDue(genesis)));
+        }
+        try (Database database = opened.get()) {
+            return reader.read(database.rows());
+        }
+    }
+
+    /** Adds it to a write of the new store. */
+    public void put(RowWriter writes) {
+        entries.forEach(entry -> entry.put(writes));
+        if (abstainsThrough > 0) {
+            writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(abstainsThrough));
+        }
+    }
+
+    /** No block is decided before its slot, so the clock bounds the height of a store that cannot be read. */
+    private static long heightDue(Genesis genesis) {
+        return Duration.between(genesis.slotTime(0), Instant.now()).toSeconds()
+                / genesis.blockIntervalSeconds();
+    }
+
+    /** Reads each part by itself, so that damage to one does not cost the others. */
+    private static final class Reader {
+        private final Path directory;
+        private final Genesis genesis;
+        private final boolean forget;
+        private boolean hasForgotten;
+
+        Reader(Path directory, Genesis genesis, boolean forget) {
+            this.directory = directory;
+            this.genesis = genesis;
+            this.forget = forget;
+        }
+
+        SigningState read(RowReader rows) {
+            List<Entry> entries = new ArrayList<>();
+            signingPart(() -> entries(rows, Column.CONSENSUS)).ifPresent(entries::addAll);
+            Optional<ConsensusRecord> record =
+                    signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
+            if (record.isEmpty()) {
+                entries.removeIf(entry -> entry.key().equals(StoreFiles.RECORD));
+            }
+            signingPart(() -> locks(rows)).ifPresent(entries::addAll);
+            long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
+
+            Optional<Long> head = head(rows);
+            if (head.isPresent() && !hasForgotten) {
+                return new SigningState(entries, Abstention.afterRepair(stored, head.get()));
+            }
+            // The store's own heights count too, in case the clock is behind.
+            long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
+            return new SigningState(
+                    entries, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))));
+        }
+
+        /** Returns empty for a part that is damaged and may be forgotten. */
+        <T> Optional<T> signingPart(Supplier<T> part) {
+            try {
+                return Optional.of(part.get());
+            } catch (StoreException e) {
+                requireDamage(e);
+                if (!forget) {
+                    throw StoreException.votesUnreadable(directory, e);
+                }
+                hasForgotten = true;
+                return Optional.empty();
+            }
+        }
+
+        private static List<Entry> entries(RowReader rows, Column column) {
+            return rows.scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
+                    .map(row -> new Entry(column, row.key(), row.value()))
+                    .toList();
+        }
+
+        private static List<Entry> locks(RowReader rows) {
+            List<Entry> locks = new ArrayList<>(entries(rows, Column.LOCKS));
+            locks.addAll(entries(rows, Column.PENDING));
+            // The journal's rows come last, because they are newer.
+            locks.addAll(Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState());
+            return locks;
+        }
+
+        /** Returns the height of the head; 0 for a store that has no blocks yet, and empty if the head is damaged. */
+        private static Optional<Long> head(RowReader rows) {
+            try {
+                return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
+                        .map(ChainState::height)
+                        .or(() -> hasBlocks(rows) ? Optional.empty() : Optional.of(0L));
+            } catch (StoreException e) {
+                requireDamage(e);
+                return Optional.empty();
+            }
+        }
+
+        private static boolean hasBlocks(RowReader rows) {
+            return !rows.scan(Column.CERTIFICATES, Bytes.EMPTY, Bytes.EMPTY, 1).isEmpty();
+        }
+
+        private static void requireDamage(StoreException failure) {
+            if (failure.reason() != StoreException.Reason.CORRUPT) {
+                throw failure;
+            }
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.timecoin.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.backup.Snapshot;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A store at height 7, whose record is lower, is replaced by one at height 2 or below (finality.md, Approving after a repair). */
+@ParameterizedClass
+@EnumSource
+class SigningStateTest {
+    private static final long HEAD = 7;
+    private static final long BLOCKS_AFTER_LOSS = 18;
+    private static final ConsensusRecord RECORD = TestChain.record(3);
+    private static final Bytes GARBAGE = Bytes.utf8("bad");
+
+    enum Repair {
+        RESYNC,
+        RESTORE,
+        IMPORT
+    }
+
+    private final Repair repair;
+    private final TestChain chain = new TestChain();
+    private final Transaction locked =
+            new Transaction(
+                    1,
+                    List.of(new TxInput(new OutPoint(Hash.ZERO, 1), Bytes.EMPTY, 0)),
+                    List.of(),
+                    0,
+                    0);
+    @TempDir private Path folder;
+
+    SigningStateTest(Repair repair) {
+        this.repair = repair;
+    }
+
+    @BeforeEach
+    void fill() {
+        try (ChainStore store = open()) {
+            chain.write(store, 3, RECORD);
+            Backup.create(data(), folder.resolve("backup"), chain.identity());
+            Snapshot.export(
+                    data(),
+                    folder.resolve("snapshot"),
+                    chain.genesis(),
+                    OptionalLong.empty(),
+                    _ -> {});
+            chain.write(store, 5, RECORD);
+            store.write(List.of(new Write.Lock(locked, 1)));
+        }
+    }
+
+    @Test
+    void theKeyApprovesFromItsOldHeadAlsoAfterASecondRepair() {
+        repair(false);
+        assertThat(approvesFrom()).isEqualTo(HEAD);
+
+        repair(true);
+
+        assertThat(approvesFrom()).isEqualTo(HEAD);
+        assertKept(true, true);
+    }
+
+    @Test
+    void aRewindEndsTheAbstention() {
+        repair(false);
+
+        Backup.rewind(data(), chain.identity());
+
+        assertThat(StoreSummary.read(data()).approvesFrom()).isEmpty();
+    }
+
+    @Test
+    void withAnUnreadableHeadTheClockBoundsIt() {
+        damage(writes -> writes.put(Column.META, MetaKeys.HEAD, GARBAGE));
+
+        assertAbstainsPastTheCurrentSlot(false);
+        assertKept(true, true);
+    }
+
+    @Test
+    void aMissingHeadIsNotMistakenForAnEmptyStore() {
+        damage(writes -> writes.delete(Column.META, MetaKeys.HEAD));
+
+        assertAbstainsPastTheCurrentSlot(false);
+    }
+
+    @Test
+    void withAnUnreadableHeadARecordBeyondTheClockCounts() {
+        long height = 2 * heightDue();
+        damage(writes -> {
+            writes.put(Column.META, MetaKeys.HEAD, GARBAGE);
+            writes.put(Column.CONSENSUS, StoreFiles.RECORD, TestChain.record(height).toBytes());
+        });
+
+        repair(false);
+
+        assertThat(approvesFrom()).isEqualTo(height + BLOCKS_AFTER_LOSS + 1);
+    }
+
+    @Test
+    void unreadableLocksAreForgottenOnlyOnRequestAndTheRecordIsKept() {
+        damage(writes -> writes.put(Column.JOURNAL, StoreCodec.key(1), GARBAGE));
+
+        assertForgetsOnlyOnRequest();
+        assertKept(true, false);
+    }
+
+    @Test
+    void anUnreadableRecordIsForgottenOnlyOnRequestAndTheLocksAreKept() {
+        damage(writes -> writes.put(Column.CONSENSUS, StoreFiles.RECORD, GARBAGE));
+
+        assertForgetsOnlyOnRequest();
+        assertKept(false, true);
+    }
+
+    @Test
+    void anUnreadableAbstentionIsReplacedOnlyOnRequest() {
+        damage(writes -> writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, GARBAGE));
+
+        assertForgetsOnlyOnRequest();
+        assertKept(true, true);
+    }
+
+    @Test
+    void aStoreThatDoesNotOpenIsForgottenOnlyOnRequest() throws IOException {
+        Files.delete(data().resolve("chain/CURRENT"));
+
+        assertForgetsOnlyOnRequest();
+        assertKept(false, false);
+    }
+
+    private void assertForgetsOnlyOnRequest() {
+        assertThatThrownBy(() -> repair(false)).hasMessageContaining("--forget-votes");
+        assertAbstainsPastTheCurrentSlot(true);
+    }
+
+    private void assertAbstainsPastTheCurrentSlot(boolean forgetVotes) {
+        long before = heightDue();
+        repair(forgetVotes);
+        assertThat(approvesFrom() - BLOCKS_AFTER_LOSS - 1).isBetween(before, heightDue());
+    }
+
+    private void assertKept(boolean record, boolean lock) {
+        try (ChainStore store = open()) {
+            assertThat(store.load().consensusRecord().filter(RECORD::equals).isPresent())
+                    .as("the record is kept")
+                    .isEqualTo(record);
+            assertThat(store.ledger().lock(locked.spends().getFirst()).isPresent())
+                    .as("the lock is kept")
+                    .isEqualTo(lock);
+        }
+    }
+
+    private void repair(boolean forgetVotes) {
+        switch (repair) {
+            case RESYNC -> StoreFiles.reset(data(), chain.identity(), forgetVotes);
+            case RESTORE ->
+                    Backup.restore(
+                            folder.resolve("backup"),
+                            data(),
+                            chain.identity(),
+                            chain.proof(),
+                            forgetVotes);
+            case IMPORT ->
+                    Snapshot.restore(
+                            folder.resolve("snapshot"),
+                            data(),
+                            chain.identity(),
+                            chain.proof(),
+                            forgetVotes,
+                            _ -> {});
+        }
+    }
+
+    private void damage(Consumer<RowWriter> change) {
+        try (Database database = Database.open(data().resolve("chain"))) {
+            database.write(change::accept);
+        }
+    }
+
+    private long heightDue() {
+        return Duration.between(chain.genesis().slotTime(0), Instant.now()).toSeconds()
+                / chain.genesis().blockIntervalSeconds();
+    }
+
+    private long approvesFrom() {
+        return StoreSummary.read(data()).approvesFrom().orElseThrow();
+    }
+
+    private ChainStore open() {
+        return ChainStore.open(data(), chain.identity());
+    }
+
+    private Path data() {
+        return folder.resolve("data");
+    }
+}
