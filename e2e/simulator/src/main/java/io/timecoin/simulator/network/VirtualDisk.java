@@ -105,8 +105,12 @@ public final class VirtualDisk {
         return next != null && next.txid().equals(txid);
     }
 
-    /** Replaces the data with another disk's, like {@code time-node restore}: it keeps its signing state, and adds the other's locks. */
+    /**
+     * Replaces the data with another disk's, like {@code time-node restore}: it keeps its signing state, and adds the other's locks. A lock
+     * handover counts as complete if both had completed it.
+     */
     public void restore(VirtualDisk other) {
+        long adopted = Math.min(payments.adopted(), other.payments.adopted());
         clearBlocks();
         blocks.putAll(other.blocks);
         certificatesOfPruned.putAll(other.certificatesOfPruned);
@@ -115,6 +119,7 @@ public final class VirtualDisk {
         transactions.addAll(other.transactions);
         certified.addAll(other.certified);
         payments.addBackup(other.payments);
+        payments.adopt(adopted);
         lowest = other.lowest;
         rebuiltFor = other.rebuiltFor;
         missedSlots = other.missedSlots;
@@ -135,6 +140,7 @@ public final class VirtualDisk {
         payments.clearLocks();
         restore(snapshot);
         payments.abstain(snapshot.payments.abstainsThrough());
+        payments.adopt(snapshot.payments.adopted());
         record = snapshot.record;
         recordBefore = snapshot.recordBefore;
         recovery = snapshot.recovery;

@@ -1,27 +1,20 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.certificate.finality.LockReport;
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
-import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
-import io.timecoin.simulator.actor.Treasury;
 import io.timecoin.simulator.check.InclusionChecker;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,66 +82,6 @@ final class PaymentScenarios {
         settle(simulation, network, spender);
     }
 
-    /**
-     * A faulty voter reports a payment early, so that it waits for its parent on one voter's disk. That voter approves the parent,
-     * and sees no certificate before the set changes. The others have made both final by then.
-     */
-    static void reportedBeforeItsParent(Simulation simulation) {
-        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
-        coins.addAll(Treasury.allocations());
-        VirtualNetwork network =
-                simulation.network(5, Duration.ofSeconds(10), AdmissionRule.FREE, coins);
-        VirtualNode waiting = network.node(0);
-        VirtualNode liar = network.node(1);
-        Spender spender = new Spender(network, simulation.random(), false);
-        Treasury payer = new Treasury(network);
-        network.startAll();
-        network.run(Duration.ofSeconds(4));
-        liar.deliver(new NodeEvent.Submitted(0, payer.pay(1, 2)));
-        Transaction parent = payer.pay(1, 1);
-        Transaction child = payer.pay(2, 1);
-
-        LockReport.sign(network.genesis().hash(), 0, List.of(child.txid()), false, liar.signer())
-                .forEach(part -> send(network, liar, waiting, FinalityWire.toWire(part)));
-        send(network, liar, waiting, new TransactionBroadcast(child));
-        network.run(Duration.ofSeconds(1));
-        waiting.crash();
-        network.start(waiting);
-        network.await(
-                Duration.ofSeconds(1),
-                () ->
-                        waiting.disk()
-                                .load()
-                                .finality()
-                                .nextReported(parent.txid(), Hash.ZERO)
-                                .isPresent(),
-                "the reported payment waits for its parent");
-        new SimulatedRegistrar(network, simulation.random(), spender).leave(network.node(4));
-
-        // So late that the block which changes the set holds neither payment.
-        Instant late = network.genesis().slotTime(2).minusMillis(400);
-        network.run(Duration.between(network.now(), late));
-        network.conditions()
-                .drop((_, to, message) ->
-                        to == waiting
-                                && message instanceof TransactionApprovals approvals
-                                && approvals.set() == 0);
-        for (VirtualNode node : network.nodes()) {
-            node.deliver(new NodeEvent.Submitted(0, parent));
-            node.deliver(new NodeEvent.Submitted(0, child));
-        }
-        network.await(
-                SETTLE_TIMEOUT,
-                () -> waiting.disk().load().finality().adopted() == 1,
-                "the takeover is complete");
-        simulation.require(
-                liar.disk().certified().contains(child.txid())
-                        && !liar.disk().transactions().contains(parent.txid()),
-                "the payments are not final and outside blocks, as planned");
-        network.conditions().stopDropping();
-        network.await(SETTLE_TIMEOUT, () -> isSettled(network), "both are in a block");
-    }
-
     /** A voter that has approved one spend completes the quorum of its rival for a shop's full node, and for nobody else. */
     static void finalAtOneNode(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, Spender.allocations());
@@ -176,8 +109,7 @@ final class PaymentScenarios {
         send(network, liar, to, approval);
     }
 
-    private static void send(
-            VirtualNetwork network, VirtualNode from, VirtualNode to, Message message) {
+    static void send(VirtualNetwork network, VirtualNode from, VirtualNode to, Message message) {
         network.links()
                 .connection(from, to)
                 .ifPresent(connection -> network.links().send(from, connection, message));
@@ -193,7 +125,7 @@ final class PaymentScenarios {
         checkCertificates(simulation, network, spender);
     }
 
-    private static boolean isSettled(VirtualNetwork network) {
+    static boolean isSettled(VirtualNetwork network) {
         Set<Hash> certified = new TreeSet<>();
         network.nodes().forEach(other -> certified.addAll(other.disk().certified()));
         return network.nodes().stream()

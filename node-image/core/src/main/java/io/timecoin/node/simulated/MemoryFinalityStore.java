@@ -113,7 +113,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         adopted = 0;
     }
 
-    /** Adds what a backup of another store holds. An own lock wins over the backup's. */
+    /** Adds what a backup of another store holds, except its lock handover. An own lock wins over the backup's. */
     public void addBackup(MemoryFinalityStore other) {
         other.locks.forEach(locks::putIfAbsent);
         pending.putAll(other.pending);
@@ -121,7 +121,6 @@ public final class MemoryFinalityStore implements FinalityStore {
         inBlocks.addAll(other.inBlocks);
         spent.addAll(other.spent);
         other.reported.values().forEach(this::saveReported);
-        adopted = other.adopted;
     }
 
     public void clearBlocks() {

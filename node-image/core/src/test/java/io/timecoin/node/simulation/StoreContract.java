@@ -269,6 +269,7 @@ public abstract class StoreContract<S> {
                 .filter(write -> write instanceof Write.Lock || !isSigningState(write))
                 .forEach(expected::apply);
         own.stream().filter(StoreContract::isSigningState).forEach(expected::apply);
+        expected.apply(new Write.Adopted(Math.min(adopted(own), adopted(copied))));
         StoredChain found = start(store);
         expected.assertLoaded(found);
         expected.assertReadable(found);
@@ -294,6 +295,20 @@ public abstract class StoreContract<S> {
         restore(store, started());
 
         assertThat(start(store).finality().abstainsThrough()).isEqualTo(6);
+    }
+
+    @ParameterizedTest(name = "own {0}, backup {1}")
+    @CsvSource({"0, 2, 0", "1, 2, 1", "2, 1, 1", "2, 2, 2"})
+    void afterARestoreOnlyTheLockHandoversThatBothStoresHadCompletedCount(
+            long own, long copied, long common) {
+        S store = started();
+        S source = started();
+        write(store, List.of(new Write.Adopted(own)));
+        write(source, List.of(new Write.Adopted(copied)));
+
+        restore(store, source);
+
+        assertThat(start(store).finality().adopted()).isEqualTo(common);
     }
 
     @Test
@@ -331,6 +346,14 @@ public abstract class StoreContract<S> {
                         .isFalse();
             }
         }
+    }
+
+    private static long adopted(List<Write> written) {
+        return written.stream()
+                .filter(Write.Adopted.class::isInstance)
+                .map(write -> ((Write.Adopted) write).set())
+                .toList()
+                .getLast();
     }
 
     private static boolean isSigningState(Write write) {

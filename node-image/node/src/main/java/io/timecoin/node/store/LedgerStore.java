@@ -352,6 +352,10 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public long adopted() {
+        return adopted(rows);
+    }
+
+    static long adopted(RowReader rows) {
         return rows.get(Column.META, ADOPTED, () -> "the set of the locks", StoreCodec::toHeight)
                 .orElse(0L);
     }

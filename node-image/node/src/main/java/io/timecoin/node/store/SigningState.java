@@ -1,10 +1,14 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
@@ -25,10 +29,13 @@ import java.util.function.Supplier;
  */
 public final class SigningState {
     /** The state of a key that has no store. */
-    static final SigningState NONE = new SigningState(List.of(), 0);
+    static final SigningState NONE = new SigningState(List.of(), 0, 0);
 
     private final List<Entry> entries;
     private final long abstainsThrough;
+
+    /** The latest voter set whose lock handover these locks reflect. */
+    private final long adopted;
 
     /** A row with its column. */
     record Entry(Column column, Bytes key, Bytes value) {
@@ -37,9 +44,10 @@ public final class SigningState {
         }
     }
 
-    private SigningState(List<Entry> entries, long abstainsThrough) {
+    private SigningState(List<Entry> entries, long abstainsThrough, long adopted) {
         this.entries = List.copyOf(entries);
         this.abstainsThrough = abstainsThrough;
+        this.adopted = adopted;
     }
 
     /**
@@ -52,7 +60,7 @@ public final class SigningState {
         Reader reader = new Reader(directory, genesis, forget);
         Optional<Database> opened = reader.signingPart(() -> Database.open(place));
         if (opened.isEmpty()) {
-            return new SigningState(List.of(), Abstention.afterLoss(0, heightDue(genesis)));
+            return new SigningState(List.of(), Abstention.afterLoss(0, heightDue(genesis)), 0);
         }
         try (Database database = opened.get()) {
             return reader.read(database.rows());
@@ -65,6 +73,16 @@ public final class SigningState {
         if (abstainsThrough > 0) {
             writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(abstainsThrough));
         }
+    }
+
+    /**
+     * Adds it to a restored backup. The key's locks replace the backup's, so a lock handover counts as complete only if both
+     * stores had completed it: otherwise the key would approve a spend that it had locked before its rival became final.
+     */
+    void putIntoBackup(RowReader backup, RowWriter writes) {
+        put(writes);
+        long common = Math.min(adopted, LedgerStore.adopted(backup));
+        writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(common));
     }
 
     /** No block is decided before its slot, so the clock bounds the height of a store that cannot be read. */
@@ -88,23 +106,27 @@ public final class SigningState {
 
         SigningState read(RowReader rows) {
             List<Entry> entries = new ArrayList<>();
-            signingPart(() -> entries(rows, Column.CONSENSUS)).ifPresent(entries::addAll);
+            for (Column column : List.of(Column.CONSENSUS, Column.LOCKS, Column.PENDING)) {
+                entries.addAll(entries(rows, column));
+            }
+            // The journal's rows come last, because they are newer.
+            signingPart(() -> Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState())
+                    .ifPresent(entries::addAll);
+            long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
             Optional<ConsensusRecord> record =
                     signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
-            if (record.isEmpty()) {
-                entries.removeIf(entry -> entry.key().equals(StoreFiles.RECORD));
-            }
-            signingPart(() -> locks(rows)).ifPresent(entries::addAll);
-            long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
 
-            Optional<Long> head = head(rows);
+            Optional<Long> head = isOfAnotherChain(rows) ? Optional.of(0L) : head(rows);
             if (head.isPresent() && !hasForgotten) {
-                return new SigningState(entries, Abstention.afterRepair(stored, head.get()));
+                return new SigningState(
+                        entries,
+                        Abstention.afterRepair(stored, head.get()),
+                        unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L));
             }
             // The store's own heights count too, in case the clock is behind.
             long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
             return new SigningState(
-                    entries, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))));
+                    entries, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))), 0);
         }
 
         /** Returns empty for a part that is damaged and may be forgotten. */
@@ -121,34 +143,63 @@ public final class SigningState {
             }
         }
 
-        private static List<Entry> entries(RowReader rows, Column column) {
-            return rows.scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
+        private List<Entry> entries(RowReader rows, Column column) {
+            return signingPart(() -> rows.scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE))
+                    .orElse(List.of())
+                    .stream()
                     .map(row -> new Entry(column, row.key(), row.value()))
+                    .filter(entry -> signingPart(() -> decode(rows, entry)).isPresent())
                     .toList();
         }
 
-        private static List<Entry> locks(RowReader rows) {
-            List<Entry> locks = new ArrayList<>(entries(rows, Column.LOCKS));
-            locks.addAll(entries(rows, Column.PENDING));
-            // The journal's rows come last, because they are newer.
-            locks.addAll(Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState());
-            return locks;
+        /** A damaged row would make the new store unusable too. A row of a later release is kept as it is. */
+        private static Object decode(RowReader rows, Entry entry) {
+            Supplier<String> what = () -> "row " + entry.key() + " of the signing state";
+            if (entry.column() == Column.LOCKS) {
+                return rows.decode(what, entry.value(), LedgerCodec::toLock);
+            } else if (entry.column() == Column.PENDING) {
+                return rows.decode(what, entry.value(), Bincode::decodeTransaction);
+            } else if (entry.key().equals(LedgerStore.RECOVERY)) {
+                return rows.decode(what, entry.value(), RecoveryState::fromBytes);
+            } else if (entry.key().equals(StoreFiles.RECORD)) {
+                return ChainStore.consensusRecord(rows);
+            }
+            return entry;
+        }
+
+        private boolean isOfAnotherChain(RowReader rows) {
+            return unlessDamaged(() -> rows.get(Column.META, StoreFiles.GENESIS_KEY))
+                    .flatMap(found -> found)
+                    .filter(found -> found.length() == Hash.LENGTH)
+                    .filter(found -> !found.equals(genesis.hash().bytes()))
+                    .isPresent();
         }
 
         /** Returns the height of the head; 0 for a store that has no blocks yet, and empty if the head is damaged. */
         private static Optional<Long> head(RowReader rows) {
-            try {
-                return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
-                        .map(ChainState::height)
-                        .or(() -> hasBlocks(rows) ? Optional.empty() : Optional.of(0L));
-            } catch (StoreException e) {
-                requireDamage(e);
-                return Optional.empty();
-            }
+            return unlessDamaged(() ->
+                            rows.get(
+                                            Column.META,
+                                            MetaKeys.HEAD,
+                                            () -> "the head",
+                                            StoreCodec::toHead)
+                                    .map(ChainState::height)
+                                    .or(() -> hasBlocks(rows) ? Optional.empty() : Optional.of(0L)))
+                    .flatMap(found -> found);
         }
 
         private static boolean hasBlocks(RowReader rows) {
             return !rows.scan(Column.CERTIFICATES, Bytes.EMPTY, Bytes.EMPTY, 1).isEmpty();
+        }
+
+        /** For values that a cautious assumption can replace, so that their damage needs no consent. */
+        private static <T> Optional<T> unlessDamaged(Supplier<T> value) {
+            try {
+                return Optional.of(value.get());
+            } catch (StoreException e) {
+                requireDamage(e);
+                return Optional.empty();
+            }
         }
 
         private static void requireDamage(StoreException failure) {

@@ -46,7 +46,7 @@ public final class StoreFiles {
     /** Stores up to this size are checksummed at startup, in about 50 ms; {@code time-node verify} checks any. */
     private static final long VERIFIED_AT_START = 32L << 20;
 
-    private static final Bytes GENESIS_KEY = Bytes.utf8("genesis");
+    static final Bytes GENESIS_KEY = Bytes.utf8("genesis");
     private static final Bytes FINAL_VERSION = Bytes.utf8("final-version");
     private static final Bytes PUBLIC_KEY = Bytes.utf8("public-key");
 
@@ -261,7 +261,7 @@ public final class StoreFiles {
     public static void assignKey(Database database, PublicKey key, SigningState kept) {
         database.write(writes -> {
             writes.put(Column.META, PUBLIC_KEY, key.bytes());
-            kept.put(writes);
+            kept.putIntoBackup(database.rows(), writes);
         });
     }
 

@@ -3,6 +3,7 @@ package io.timecoin.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
@@ -126,10 +127,37 @@ class SigningStateTest {
 
     @Test
     void unreadableLocksAreForgottenOnlyOnRequestAndTheRecordIsKept() {
-        damage(writes -> writes.put(Column.JOURNAL, StoreCodec.key(1), GARBAGE));
+        Bytes coin = Bincode.encode(locked.spends().getFirst());
+        damage(writes -> writes.put(Column.LOCKS, coin, GARBAGE));
 
         assertForgetsOnlyOnRequest();
         assertKept(true, false);
+    }
+
+    @Test
+    void damageToOtherRowsCostsNeitherTheRecordNorTheLockAndIsNotCopied() {
+        damage(writes -> {
+            writes.put(Column.JOURNAL, StoreCodec.key(1), GARBAGE);
+            writes.put(Column.PENDING, Hash.ZERO.bytes(), GARBAGE);
+            writes.put(Column.CONSENSUS, LedgerStore.RECOVERY, GARBAGE);
+        });
+
+        assertForgetsOnlyOnRequest();
+
+        assertKept(true, true);
+        try (ChainStore store = open()) {
+            assertThat(store.ledger().pending()).containsExactly(locked);
+            assertThat(store.ledger().recovery().isNone()).isTrue();
+        }
+    }
+
+    @Test
+    void theHeadOfAnotherChainCausesNoWait() {
+        damage(writes -> writes.put(Column.META, StoreFiles.GENESIS_KEY, Hash.ZERO.bytes()));
+
+        repair(false);
+
+        assertThat(StoreSummary.read(data()).approvesFrom()).isEmpty();
     }
 
     @Test

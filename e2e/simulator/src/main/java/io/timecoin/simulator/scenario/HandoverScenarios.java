@@ -1,0 +1,149 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.finality.FinalityWire;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.simulator.actor.SimulatedRegistrar;
+import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.actor.Treasury;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Defines scenarios in which one voter could complete a lock handover without a payment that the old set made final. */
+final class HandoverScenarios {
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
+
+    private HandoverScenarios() {}
+
+    /**
+     * A faulty voter reports a payment early, so that it waits for its parent on one voter's disk. That voter approves the parent,
+     * and sees no certificate before the set changes. The others have made both final by then.
+     */
+    static void reportedBeforeItsParent(Simulation simulation) {
+        VirtualNetwork network = fiveVoters(simulation);
+        VirtualNode waiting = network.node(0);
+        VirtualNode liar = network.node(1);
+        Treasury payer = new Treasury(network);
+        liar.deliver(new NodeEvent.Submitted(0, payer.pay(1, 2)));
+        Transaction parent = payer.pay(1, 1);
+        Transaction child = payer.pay(2, 1);
+
+        LockReport.sign(network.genesis().hash(), 0, List.of(child.txid()), false, liar.signer())
+                .forEach(part ->
+                        PaymentScenarios.send(network, liar, waiting, FinalityWire.toWire(part)));
+        PaymentScenarios.send(network, liar, waiting, new TransactionBroadcast(child));
+        network.run(Duration.ofSeconds(1));
+        waiting.crash();
+        network.start(waiting);
+        network.await(
+                Duration.ofSeconds(1),
+                () ->
+                        waiting.disk()
+                                .load()
+                                .finality()
+                                .nextReported(parent.txid(), Hash.ZERO)
+                                .isPresent(),
+                "the reported payment waits for its parent");
+
+        runUntilJustBeforeOneLeaves(simulation, network);
+        network.conditions()
+                .drop((_, to, message) ->
+                        to == waiting
+                                && message instanceof TransactionApprovals approvals
+                                && approvals.set() == 0);
+        for (VirtualNode node : network.nodes()) {
+            node.deliver(new NodeEvent.Submitted(0, parent));
+            node.deliver(new NodeEvent.Submitted(0, child));
+        }
+        network.await(
+                STEP_TIMEOUT,
+                () -> waiting.disk().load().finality().adopted() == 1,
+                "the takeover is complete");
+        simulation.require(
+                liar.disk().certified().contains(child.txid())
+                        && !liar.disk().transactions().contains(parent.txid()),
+                "the payments are not final and outside blocks, as planned");
+        network.conditions().stopDropping();
+        network.await(
+                STEP_TIMEOUT, () -> PaymentScenarios.isSettled(network), "both are in a block");
+    }
+
+    /**
+     * A voter has locked the rival of a final payment, and misses the lock reports. It is then restored from the backup of a voter
+     * that has completed the handover.
+     */
+    static void restoredDuringHandover(Simulation simulation) {
+        VirtualNetwork network = fiveVoters(simulation);
+        VirtualNode misled = network.node(0);
+        VirtualNode source = network.node(1);
+        Transaction payment = new Treasury(network).pay(1, 1);
+        Transaction rival = new Treasury(network).pay(1, 2);
+        runUntilJustBeforeOneLeaves(simulation, network);
+        network.conditions()
+                .drop((_, to, message) -> to == misled && message instanceof LockReports);
+        for (VirtualNode node : network.nodes()) {
+            node.deliver(new NodeEvent.Submitted(0, node == misled ? rival : payment));
+        }
+        network.await(
+                STEP_TIMEOUT,
+                () -> source.disk().load().finality().adopted() == 1,
+                "the source has completed the takeover");
+        simulation.require(isLockedFor(misled, rival), "the rival is not locked, as planned");
+
+        misled.crash();
+        simulation.restore(misled, source.disk());
+        network.conditions().stopDropping();
+        network.start(misled);
+
+        network.await(
+                STEP_TIMEOUT, () -> misled.status().payments().approves(), "it approves again");
+        simulation.require(!isLockedFor(misled, rival), "it may approve the rival in the new set");
+        simulation.require(
+                !misled.disk().transactions().contains(payment.txid()),
+                "the payment is in a block earlier than planned");
+        network.await(
+                STEP_TIMEOUT,
+                () -> PaymentScenarios.isSettled(network),
+                "the payment is in a block");
+    }
+
+    private static boolean isLockedFor(VirtualNode node, Transaction payment) {
+        return node.disk()
+                .load()
+                .finality()
+                .lock(payment.spends().getFirst())
+                .filter(lock -> lock.txid().equals(payment.txid()))
+                .isPresent();
+    }
+
+    /** Starts an open network with a {@link Treasury}, whose blocks are far enough apart for a restart. */
+    private static VirtualNetwork fiveVoters(Simulation simulation) {
+        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
+        coins.addAll(Treasury.allocations());
+        VirtualNetwork network =
+                simulation.network(5, Duration.ofSeconds(10), AdmissionRule.FREE, coins);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        return network;
+    }
+
+    /** A payment that is sent now becomes final in the old set, but too late for the block that ends that set. */
+    private static void runUntilJustBeforeOneLeaves(Simulation simulation, VirtualNetwork network) {
+        Spender spender = new Spender(network, simulation.random(), false);
+        new SimulatedRegistrar(network, simulation.random(), spender).leave(network.node(4));
+        Instant late = network.genesis().slotTime(network.height() + 1).minusMillis(400);
+        network.run(Duration.between(network.now(), late));
+    }
+}
