@@ -42,7 +42,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The tests of both programs use FullDisk. -->
+      <!-- The tests of both programs use FullDisk and PseudoTerminal. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,7 +1,6 @@
 package io.timecoin.cli;
 
 import io.timecoin.api.text.CheckedOutput;
-import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,17 +15,19 @@ import picocli.CommandLine;
  * Holds the standard streams of a command.
  *
  * @param out receives results
- * @param err receives diagnostics and prompts
- * @param interactive whether a user is at a terminal and can be prompted
+ * @param err receives diagnostics
+ * @param interactive whether standard input and standard output are both a terminal
  * @param in the user's input
  * @param capabilities the terminal's capabilities
+ * @param prompter reaches the user, also if the streams are redirected; empty if there is no terminal
  */
 public record Terminal(
         PrintStream out,
         PrintStream err,
         boolean interactive,
         InputStream in,
-        Capabilities capabilities) {
+        Capabilities capabilities,
+        Optional<Prompter> prompter) {
     /** The capabilities of a terminal. */
     public enum Capabilities {
         /** Not a terminal, or a dumb one. */
@@ -46,6 +47,24 @@ public record Terminal(
         }
     }
 
+    /** Creates a terminal that prompts on these streams if it is interactive, and never on that of the process. */
+    public Terminal(
+            PrintStream out,
+            PrintStream err,
+            boolean interactive,
+            InputStream in,
+            Capabilities capabilities) {
+        this(
+                out,
+                err,
+                interactive,
+                in,
+                capabilities,
+                interactive
+                        ? Optional.of(new StreamPrompter(in, err, StandardCharsets.UTF_8))
+                        : Optional.empty());
+    }
+
     /** Creates a terminal that can redraw lines if it is interactive. */
     public Terminal(PrintStream out, PrintStream err, boolean interactive, InputStream in) {
         this(out, err, interactive, in, interactive ? Capabilities.PLAIN : Capabilities.NONE);
@@ -58,15 +77,17 @@ public record Terminal(
 
     /** The streams of this process. */
     public static Terminal ofProcess() {
-        boolean watched =
-                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        Optional<Console> console =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        boolean watched = console.isPresent();
         Capabilities capabilities = watched ? Capabilities.of(System.getenv()) : Capabilities.NONE;
         return new Terminal(
                 CheckedOutput.standardOutput(),
                 CheckedOutput.standardError(),
                 watched,
                 System.in,
-                capabilities);
+                capabilities,
+                console.<Prompter>map(ConsolePrompter::new).or(ControllingTerminal::find));
     }
 
     /** Runs a command line and returns its exit code, which is never 0 if its output could not be written. */
@@ -108,22 +129,22 @@ public record Terminal(
         err.println(line);
     }
 
-    /** Prompts for confirmation; only {@code y} or {@code yes} confirms. */
+    /** Whether standard input is a terminal, wherever the output goes. */
+    public boolean isInputTyped() throws IOException {
+        return prompter.isPresent() && prompter.get().isStandardInput();
+    }
+
+    /** Prompts for confirmation; only {@code y} or {@code yes} confirms. Without a terminal, nothing does. */
     public boolean confirm(String question) throws IOException {
-        err.print(question + " [y/N] ");
-        err.flush();
-        String answer = line().strip();
+        if (prompter.isEmpty()) {
+            return false;
+        }
+        String answer = prompter.get().readLine(question + " [y/N] ").orElse("").strip();
         return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
     }
 
-    /** Reads a line unbuffered, so that later input remains for the next prompt. */
-    private String line() throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        int next = in.read();
-        while (next >= 0 && next != '\n') {
-            line.write(next);
-            next = in.read();
-        }
-        return line.toString(StandardCharsets.UTF_8);
+    /** Prompts for a line that is not echoed; empty without a terminal, or if its input has ended. */
+    public Optional<char[]> readSecret(String prompt) throws IOException {
+        return prompter.isPresent() ? prompter.get().readSecret(prompt) : Optional.empty();
     }
 }

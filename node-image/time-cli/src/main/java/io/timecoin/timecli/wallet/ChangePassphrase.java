@@ -31,7 +31,7 @@ final class ChangePassphrase extends WalletSubcommand {
 
     @Override
     public Integer call() throws Exception {
-        if (source.isEmpty() && !context.terminal().interactive()) {
+        if (source.isEmpty() && context.terminal().prompter().isEmpty()) {
             throw CommandException.badInput(
                     "no new passphrase: give --new-passphrase-file, or run this in a terminal");
         }
@@ -39,7 +39,7 @@ final class ChangePassphrase extends WalletSubcommand {
             char[] passphrase =
                     source.isPresent()
                             ? WalletOptions.firstLine(source.get())
-                            : WalletOptions.promptTwice();
+                            : WalletOptions.promptTwice(context.terminal());
             try {
                 file.changePassphrase(passphrase);
             } finally {

@@ -19,7 +19,7 @@ final class NewWallet {
         // Before the file exists: if keys cannot be derived here, no wallet may remain whose phrase
         // was never shown.
         String address = wallet.addresses(0, 1).getFirst().toString();
-        char[] passphrase = options.newPassphrase();
+        char[] passphrase = options.newPassphrase(context.terminal());
         try {
             WalletFile file = WalletFile.create(options.file(context), wallet, passphrase);
             context.terminal()

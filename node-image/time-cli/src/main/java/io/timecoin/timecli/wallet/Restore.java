@@ -58,7 +58,7 @@ final class Restore extends WalletSubcommand {
     }
 
     private String words() throws IOException {
-        boolean typed = context.terminal().interactive();
+        boolean typed = context.terminal().isInputTyped();
         if (typed) {
             context.terminal().printErr("Type or paste the recovery phrase, then an empty line:");
         }

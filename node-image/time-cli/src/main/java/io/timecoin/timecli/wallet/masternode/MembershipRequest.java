@@ -113,7 +113,8 @@ abstract class MembershipRequest extends WalletSubcommand {
                     cost.put("fee", Amounts.decimal(funding.fee())),
                     funding.fee(),
                     context.terminal(),
-                    output)) {
+                    output,
+                    wallet)) {
                 return ExitCode.OK.number();
             }
             Instant start = context.clock().instant();

@@ -95,7 +95,8 @@ public final class Send extends WalletSubcommand {
                             cost(quote, online.wallet().book()),
                             quote.plan().fee(),
                             context.terminal(),
-                            output)) {
+                            output,
+                            wallet)) {
                 return ExitCode.OK.number();
             }
             Instant start = context.clock().instant();

@@ -7,6 +7,7 @@ import io.timecoin.cli.InputParser;
 import io.timecoin.cli.Terminal;
 import io.timecoin.timecli.option.JsonText;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class SpendOptions {
     @Option(
             names = {"-y", "--yes"},
             description =
-                    "Does not ask before sending. Outside a terminal, or with -o json, it never asks.")
+                    "Does not ask before sending. It never asks with -o json, and with redirected input or output only if the passphrase was typed.")
     private boolean yes;
 
     public Duration timeout() {
@@ -53,7 +54,8 @@ public final class SpendOptions {
      * @return false after a dry run
      * @throws CommandException if the fee is too high, or the user declines
      */
-    public boolean approve(ObjectNode cost, long fee, Terminal terminal, OutputOption output)
+    public boolean approve(
+            ObjectNode cost, long fee, Terminal terminal, OutputOption output, WalletOptions wallet)
             throws IOException {
         long most = maxFee.map(InputParser::amount).orElse(Long.MAX_VALUE);
         if (fee > most) {
@@ -65,9 +67,9 @@ public final class SpendOptions {
             output.print(terminal, cost);
             return false;
         }
-        if (!yes && output.isText() && terminal.interactive()) {
-            JsonText.lines(cost).forEach(terminal::printErr);
-            if (!terminal.confirm("Send it?")) {
+        if (!yes && output.isText() && (terminal.interactive() || wallet.isPassphraseTyped())) {
+            // The cost is part of the question, because standard error may be redirected too.
+            if (!terminal.confirm(String.join("\n", JsonText.lines(cost)) + "\nSend it?")) {
                 throw CommandException.badInput("nothing was sent");
             }
         }

@@ -1,12 +1,13 @@
 package io.timecoin.timecli.wallet.session;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.InputFile;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
-import java.io.Console;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ public final class WalletOptions {
     public WalletFile open(CliContext context)
             throws WalletException, IOException, InterruptedException {
         Optional<char[]> given = given();
-        char[] passphrase = given.orElseGet(() -> prompt("Passphrase: "));
+        char[] passphrase = given.orElseGet(() -> prompt(context.terminal(), "Passphrase: "));
         try {
             WalletFile opened =
                     openWhenFree(
@@ -54,7 +55,9 @@ public final class WalletOptions {
                             passphrase,
                             () ->
                                     given.isPresent()
-                                            || Arrays.equals(passphrase, prompt(REPEAT_PROMPT)));
+                                            || Arrays.equals(
+                                                    passphrase,
+                                                    prompt(context.terminal(), REPEAT_PROMPT)));
             if (opened.renewed()) {
                 context.terminal()
                         .printErr(
@@ -88,18 +91,23 @@ public final class WalletOptions {
     }
 
     /** Returns a new wallet's passphrase; a prompt asks for it twice. */
-    public char[] newPassphrase() throws IOException {
+    public char[] newPassphrase(Terminal terminal) throws IOException {
         Optional<char[]> given = given();
-        return given.isPresent() ? given.get() : promptTwice();
+        return given.isPresent() ? given.get() : promptTwice(terminal);
     }
 
-    public static char[] promptTwice() {
-        char[] once = prompt("New passphrase: ");
-        char[] again = prompt("Repeat the passphrase: ");
+    public static char[] promptTwice(Terminal terminal) {
+        char[] once = prompt(terminal, "New passphrase: ");
+        char[] again = prompt(terminal, "Repeat the passphrase: ");
         if (!Arrays.equals(once, again)) {
             throw CommandException.badInput("the two passphrases differ; nothing was changed");
         }
         return once;
+    }
+
+    /** Whether the passphrase comes from a prompt, so that a user is known to be at the terminal. */
+    public boolean isPassphraseTyped() throws IOException {
+        return passphraseFile.isEmpty() && PassphraseVariable.read().isEmpty();
     }
 
     private Optional<char[]> given() throws IOException {
@@ -112,14 +120,16 @@ public final class WalletOptions {
         return InputFile.text(file).lines().findFirst().orElse("").toCharArray();
     }
 
-    private static char[] prompt(String prompt) {
-        return Optional.ofNullable(System.console())
-                .filter(Console::isTerminal)
-                .map(console -> console.readPassword(prompt))
-                .orElseThrow(() ->
-                        CommandException.badInput(
-                                "no passphrase: give --passphrase-file, set "
-                                        + PassphraseVariable.NAME
-                                        + ", or run this in a terminal"));
+    private static char[] prompt(Terminal terminal, String prompt) {
+        try {
+            return terminal.readSecret(prompt)
+                    .orElseThrow(() ->
+                            CommandException.badInput(
+                                    "no passphrase: give --passphrase-file, set "
+                                            + PassphraseVariable.NAME
+                                            + ", or run this in a terminal"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
