@@ -24,7 +24,7 @@ final class Down extends NetworkCommand {
     @Option(
             names = "--data",
             description =
-                    "Also delete the network's chain, keys and logs. On a chain with other owners, first deregister its masternodes, and keep their keys.")
+                    "Also delete the network's chain, keys and logs. On a chain with other owners, first deregister its masternodes, and keep their keys. With several networks and no -n, asks at a terminal.")
     private boolean data;
 
     @Option(
@@ -44,6 +44,13 @@ final class Down extends NetworkCommand {
         }
         WaitLimit limit = timeout.limit();
         NetworkClient client = platform.network(network.name());
+        if (data) {
+            network.confirmDefault(
+                    context.terminal(),
+                    platform.selector(),
+                    "down",
+                    "Delete " + client.name() + " with its chain and keys?");
+        }
         if (data && !force) {
             new Deregistration(client, context.terminal(), context.clock()).run(limit);
         }

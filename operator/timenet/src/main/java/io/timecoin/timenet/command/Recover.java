@@ -7,6 +7,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.RemoteOption;
 import io.timecoin.timenet.command.option.TimeoutOption;
+import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.recovery.RecoveryOptions;
 import io.timecoin.timenet.recovery.RecoveryRun;
@@ -103,8 +104,7 @@ final class Recover extends NetworkCommand {
         }
         RecoveryTarget target =
                 urls.isEmpty()
-                        ? new ManagedRecovery(
-                                context, platform.network(network.name()), timeout.limit())
+                        ? managed(platform)
                         : new UnmanagedNodes(
                                 IntStream.range(0, urls.size()).mapToObj(this::access).toList());
         RecoveryOptions options =
@@ -118,6 +118,18 @@ final class Recover extends NetworkCommand {
             recovery.run();
         }
         return ExitCode.OK.number();
+    }
+
+    private ManagedRecovery managed(Platform platform) throws IOException {
+        NetworkClient client = platform.network(network.name());
+        if (!dryRun && !withdraw && !confirmed) {
+            network.confirmDefault(
+                    context.terminal(),
+                    platform.selector(),
+                    "recover",
+                    "Is " + client.name() + " the network to recover?");
+        }
+        return new ManagedRecovery(context, client, timeout.limit());
     }
 
     private NodeAccess access(int index) {

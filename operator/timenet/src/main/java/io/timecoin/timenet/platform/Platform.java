@@ -59,6 +59,11 @@ public interface Platform extends AutoCloseable {
         return choice(all).find(name).map(chosen -> named(all, chosen));
     }
 
+    /** Returns the selector among this platform's networks. */
+    default NetworkSelector selector() {
+        return choice(networks());
+    }
+
     private NetworkSelector choice(List<NetworkClient> all) {
         return new NetworkSelector(all.stream().map(NetworkClient::name).toList(), description());
     }

@@ -244,7 +244,7 @@ public record RecoveryRun(
     }
 
     private void confirm(String question) throws IOException {
-        if (!options.confirmed() && !(terminal.interactive() && terminal.confirm(question))) {
+        if (!options.confirmed() && !(terminal.isInputTyped() && terminal.confirm(question))) {
             throw CommandException.badInput("not confirmed: answer yes, or add --yes");
         }
     }

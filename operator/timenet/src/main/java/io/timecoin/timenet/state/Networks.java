@@ -33,7 +33,12 @@ public record Networks(Path root) {
      */
     public NetworkFolder existing(Optional<String> name) {
         name.ifPresent(this::network);
-        List<String> known = all().stream().map(NetworkFolder::name).toList();
-        return network(new NetworkSelector(known, "this machine").choose(name));
+        return network(selector().choose(name));
+    }
+
+    /** Returns the selector among these networks. */
+    public NetworkSelector selector() {
+        return new NetworkSelector(
+                all().stream().map(NetworkFolder::name).toList(), "this machine");
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** The base of the commands that act on one masternode of a local network. */
 abstract class LocalNodeCommand implements Callable<Integer> {
     final CliContext context;
-    @Mixin private final NetworkOption network = new NetworkOption();
+    @Mixin final NetworkOption network = new NetworkOption();
 
     @Parameters(
             index = "0",

@@ -2,9 +2,13 @@ package io.timecoin.timenet.command.node;
 
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.state.Networks;
+import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -14,9 +18,13 @@ import picocli.CommandLine.Parameters;
         name = "node",
         description = {
             "Runs a time-node data command, such as backup, verify or snapshot, on a local masternode.",
-            "If the command needs a stopped masternode, run timenet stop NODE first."
+            "If the command needs a stopped masternode, run timenet stop NODE first.",
+            "With several networks and no -n, restore, resync and snapshot import ask at a terminal."
         })
 public final class NodeTool extends LocalNodeCommand {
+    /** These keep the old data directory, but no command undoes them, and a rewind can make the key double-sign. */
+    private static final List<List<String>> REPLACING =
+            List.of(List.of("restore"), List.of("resync"), List.of("snapshot", "import"));
 
     @Parameters(
             index = "1..*",
@@ -32,7 +40,23 @@ public final class NodeTool extends LocalNodeCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return new NodeProcesses(network().folder(), ImageStore.of(context), context.java())
-                .runTool(network().masternode(node), command);
+        LocalNetwork selected = network();
+        NodeFolder masternode = selected.masternode(node);
+        if (replacesData()) {
+            network.confirmDefault(
+                    context.terminal(),
+                    Networks.of(context).selector(),
+                    "node",
+                    "Replace the data of " + node + " in " + selected.name() + "?");
+        }
+        return new NodeProcesses(selected.folder(), ImageStore.of(context), context.java())
+                .runTool(masternode, command);
+    }
+
+    private boolean replacesData() {
+        return !command.contains("--help")
+                && !command.contains("-h")
+                && REPLACING.stream()
+                        .anyMatch(words -> Collections.indexOfSubList(command, words) == 0);
     }
 }

@@ -1,5 +1,9 @@
 package io.timecoin.timenet.command.option;
 
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Terminal;
+import io.timecoin.cli.context.NetworkSelector;
+import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -13,5 +17,28 @@ public final class NetworkOption {
 
     public Optional<String> name() {
         return name;
+    }
+
+    /**
+     * Asks before a command destroys data of a network that is only the default among several. A script, whose standard
+     * input is no terminal, is not asked.
+     *
+     * @param command the subcommand of timenet, for the advice after a refusal
+     * @param question names the network and what is destroyed
+     * @throws CommandException unless the user confirms
+     */
+    public void confirmDefault(
+            Terminal terminal, NetworkSelector networks, String command, String question)
+            throws IOException {
+        if (name.isPresent() || networks.known().size() < 2 || !terminal.isInputTyped()) {
+            return;
+        }
+        String choices =
+                "There are several networks on %s: %s."
+                        .formatted(networks.place(), String.join(", ", networks.known()));
+        if (!terminal.confirm(choices + "\n" + question)) {
+            throw CommandException.badInput(
+                    "nothing was changed; name the network: timenet " + command + " -n NAME ...");
+        }
     }
 }
