@@ -29,8 +29,13 @@ public final class PseudoTerminal implements AutoCloseable {
     /** Starts the command in this folder, which is also its home. It inherits no variable but PATH. */
     public PseudoTerminal(Path folder, String command) throws IOException {
         assumeInstalled("script");
+        assumeInstalled("perl");
+        // A build that a script starts in the background ignores SIGINT, and no shell can undo
+        // that.
         ProcessBuilder builder =
-                new ProcessBuilder(
+                new ProcessBuilder("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV");
+        builder.command()
+                .addAll(
                         OS.MAC.isCurrentOs()
                                 ? List.of("script", "-q", "/dev/null", "/bin/sh", "-c", command)
                                 : List.of("script", "-q", "-c", command, "/dev/null"));

@@ -1,7 +1,6 @@
 package io.timecoin.timecli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.timecoin.cli.PseudoTerminal;
 import io.timecoin.wallet.WalletFile;
@@ -63,9 +62,6 @@ class PassphrasePromptTest {
     @ParameterizedTest
     @ValueSource(strings = {PASSPHRASE + "\n", PseudoTerminal.CTRL_D, PseudoTerminal.CTRL_C})
     void theTerminalIsLeftAsItWas(String keys) throws IOException {
-        assumeTrue(
-                !keys.equals(PseudoTerminal.CTRL_C) || canInterrupt(),
-                "the tests run with SIGINT ignored");
         try (PseudoTerminal terminal =
                 start("trap : INT; stty -g > before; " + ADDRESSES + " > out; stty -g > after")) {
             terminal.answer("Passphrase: ", keys);
@@ -106,11 +102,13 @@ class PassphrasePromptTest {
     }
 
     @Test
-    void aRestoreWithPipedOutputAsksForThePhrase() throws IOException {
+    void aRestoreWithPipedOutputAsksForThePhraseAndThePassphrase() throws Exception {
         try (PseudoTerminal terminal = start(restore() + " | cat")) {
-            terminal.answer("an empty line:", "two words\n\n");
+            terminal.answer("an empty line:", phrase() + "\n\n");
+            terminal.answer("New passphrase: ", PASSPHRASE + "\n");
+            terminal.answer("Repeat the passphrase: ", PASSPHRASE + "\n");
 
-            assertThat(terminal.finish()).contains("not 2");
+            assertThat(terminal.finish()).contains("addresses found");
         }
     }
 
@@ -183,12 +181,6 @@ class PassphrasePromptTest {
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .startsWith("time-cli: no passphrase: give --passphrase-file");
         assertThat(process.waitFor()).isEqualTo(2);
-    }
-
-    /** A build that a script starts in the background ignores SIGINT, and so do all its processes. */
-    private static boolean canInterrupt() throws IOException {
-        return new ProcessBuilder("sh", "-c", "kill -INT $$").start().onExit().join().exitValue()
-                != 0;
     }
 
     private String restore() {

@@ -68,14 +68,14 @@ final class Restore extends WalletSubcommand {
     }
 
     /**
-     * Reads lines until the input ends or the maximum number of words is reached.
+     * Reads lines until the input or the phrase ends. In a file, it ends with the maximum number of words.
      *
-     * @param typed whether an empty line also ends the phrase; in files it may separate words
+     * @param typed whether an empty line ends the phrase instead; left unread, it would answer the next prompt
      */
     static String words(BufferedReader in, boolean typed) throws IOException {
         StringBuilder text = new StringBuilder();
         int count = 0;
-        while (count < Mnemonic.MAX_WORDS) {
+        while (typed || count < Mnemonic.MAX_WORDS) {
             String line = in.readLine();
             if (line == null || (typed && line.isBlank() && count > 0)) {
                 break;

@@ -46,6 +46,14 @@ class RestoreTest {
     }
 
     @Test
+    void theEmptyLineAfterAFullTypedPhraseIsNotLeftForTheNextPrompt() throws Exception {
+        BufferedReader in = reader(WORDS.words() + "\n\npassphrase");
+
+        assertThat(Mnemonic.parse(Restore.words(in, true))).isEqualTo(WORDS);
+        assertThat(in.readLine()).isEqualTo("passphrase");
+    }
+
+    @Test
     void aPersonIsAskedForThemAndAFileIsNot(@TempDir Path folder) {
         assertThat(said(folder, true))
                 .startsWith("Type or paste the recovery phrase")
