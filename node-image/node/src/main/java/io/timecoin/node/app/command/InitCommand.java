@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 public final class InitCommand implements Callable<Integer> {
     private static final Path DEFAULT_DIRECTORY = Path.of("/etc/time");
 
-    private final Prompter prompter;
+    private final InitPrompter prompter;
 
     @Option(
             names = "--join",
@@ -91,10 +91,10 @@ public final class InitCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     InitCommand() {
-        this(Prompter.onTerminal());
+        this(InitPrompter.onTerminal());
     }
 
-    InitCommand(Prompter prompter) {
+    InitCommand(InitPrompter prompter) {
         this.prompter = prompter;
     }
 

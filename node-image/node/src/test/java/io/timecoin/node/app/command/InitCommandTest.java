@@ -45,8 +45,8 @@ class InitCommandTest {
     }
 
     private int init(Optional<String> typed, String... more) {
-        Prompter prompter =
-                new Prompter(typed.map(text -> new BufferedReader(new StringReader(text))));
+        InitPrompter prompter =
+                new InitPrompter(typed.map(text -> new BufferedReader(new StringReader(text))));
         CommandLine command = new CommandLine(new InitCommand(prompter));
         command.setOut(new PrintWriter(said, true));
         command.setExecutionExceptionHandler((failure, _, _) -> {

@@ -11,10 +11,10 @@ import java.util.Optional;
  *
  * @param answers the user's input; empty disables prompting
  */
-record Prompter(Optional<BufferedReader> answers) {
+record InitPrompter(Optional<BufferedReader> answers) {
     /** Prompts only if both input and output are a terminal, so that a script never blocks. */
-    static Prompter onTerminal() {
-        return new Prompter(
+    static InitPrompter onTerminal() {
+        return new InitPrompter(
                 Optional.ofNullable(System.console())
                         .filter(Console::isTerminal)
                         .map(console -> new BufferedReader(console.reader())));
