@@ -1,6 +1,5 @@
 package io.timecoin.cli;
 
-import io.timecoin.cli.context.Processes;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -9,6 +8,8 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,13 @@ final class ControllingTerminal implements Prompter {
     /** The charset of {@link java.io.Console}: a passphrase must give the same key with and without a pipe. */
     private static final Charset CHARSET =
             Charset.forName(System.getProperty("stdin.encoding"), StandardCharsets.UTF_8);
+
+    private static final Path STAT = Path.of("/proc/self/stat");
+
+    /** Indexes of the fields of {@link #STAT} that follow the program's name. */
+    private static final int GROUP = 2;
+
+    private static final int FOREGROUND_GROUP = 5;
 
     /** Guarded by this, because a shutdown hook restores the echo after Ctrl-C. */
     private boolean hasDisabledEcho;
@@ -48,7 +56,7 @@ final class ControllingTerminal implements Prompter {
     @Override
     public Optional<char[]> readSecret(String prompt) throws IOException {
         // A background job would see the settings of the shell's line editor, and echo after fg.
-        if (Processes.isInBackground()) {
+        if (isInBackground()) {
             return Optional.empty();
         }
         // The hook stays, because removing it fails during a shutdown.
@@ -69,6 +77,18 @@ final class ControllingTerminal implements Prompter {
                         .redirectInput(ProcessBuilder.Redirect.INHERIT)
                         .start();
         return test.onExit().join().exitValue() == 0;
+    }
+
+    private static boolean isInBackground() throws IOException {
+        if (Files.exists(STAT)) {
+            String stat = Files.readString(STAT, StandardCharsets.ISO_8859_1);
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            return !fields[GROUP].equals(fields[FOREGROUND_GROUP]);
+        }
+        // macOS has no /proc. Its ps marks the foreground with a plus sign.
+        String pid = Long.toString(ProcessHandle.current().pid());
+        Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", pid).start();
+        return !new String(ps.getInputStream().readAllBytes(), CHARSET).contains("+");
     }
 
     private static PrintStream output() throws IOException {

@@ -6,10 +6,8 @@ package io.timecoin.cli.context;
  * @param state the state of the main thread
  * @param isExiting whether the main thread has begun to exit, or has exited
  * @param startTicks clock ticks between the boot and the start of the process
- * @param isInBackground whether another process group is in the foreground of its terminal
  */
-record ProcessStat(
-        String state, boolean isExiting, int threads, long startTicks, boolean isInBackground) {
+record ProcessStat(String state, boolean isExiting, int threads, long startTicks) {
     private static final String ZOMBIE = "Z";
     private static final String DEAD = "X";
 
@@ -19,21 +17,17 @@ record ProcessStat(
     /** Indexes after the program's name, which may contain spaces and parentheses. */
     private static final int STATE = 0;
 
-    private static final int GROUP = 2;
-    private static final int FOREGROUND_GROUP = 5;
     private static final int FLAGS = 6;
     private static final int THREADS = 17;
     private static final int START_TICKS = 19;
 
     static ProcessStat parse(String line) {
         String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
-        long foreground = Long.parseLong(fields[FOREGROUND_GROUP]);
         return new ProcessStat(
                 fields[STATE],
                 (Long.parseLong(fields[FLAGS]) & EXITING) != 0,
                 Integer.parseInt(fields[THREADS]),
-                Long.parseLong(fields[START_TICKS]),
-                foreground > 0 && foreground != Long.parseLong(fields[GROUP]));
+                Long.parseLong(fields[START_TICKS]));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.timecoin.cli.context;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,20 +105,6 @@ public final class Processes {
         // In this order: a process that was just reaped has no stat, like one on a system without
         // /proc.
         return stat(handle).filter(ProcessStat::hasExited).isEmpty() && handle.isAlive();
-    }
-
-    /** Whether this process, which has a controlling terminal, is a background job of it. */
-    public static boolean isInBackground() throws IOException {
-        ProcessHandle self = ProcessHandle.current();
-        Optional<ProcessStat> stat = stat(self);
-        if (stat.isPresent()) {
-            return stat.get().isInBackground();
-        }
-        // macOS has no /proc. Its ps marks the foreground with a plus sign.
-        Process ps =
-                new ProcessBuilder("ps", "-o", "stat=", "-p", Long.toString(self.pid())).start();
-        return !new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
-                .contains("+");
     }
 
     private static Optional<ProcessStat> stat(ProcessHandle handle) {

@@ -32,18 +32,9 @@ class ProcessStatTest {
         assertThat(ProcessStat.parse(exiting.replace("4228108", "4194560")).isExiting()).isFalse();
     }
 
-    @ParameterizedTest
-    @CsvSource({"4711, false", "4600, true", "-1, false", "0, false"})
-    void aProcessIsInTheBackgroundIfItsTerminalServesAnotherGroup(
-            int foreground, boolean expected) {
-        String line = LINE.formatted("java", "R", 30).replace(" -1 ", " " + foreground + " ");
-
-        assertThat(ProcessStat.parse(line).isInBackground()).isEqualTo(expected);
-    }
-
     @Test
     void aNameMayContainSpacesAndParentheses() {
         assertThat(ProcessStat.parse(LINE.formatted("a) Z (b", "S", 30)))
-                .isEqualTo(new ProcessStat("S", true, 30, 88_210, false));
+                .isEqualTo(new ProcessStat("S", true, 30, 88_210));
     }
 }

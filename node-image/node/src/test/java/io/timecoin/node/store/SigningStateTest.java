@@ -229,7 +229,7 @@ class SigningStateTest {
 
     private void damage(Consumer<RowWriter> change) {
         try (Database database = Database.open(data().resolve("chain"))) {
-            database.write(change::accept);
+            database.write(change);
         }
     }
 
