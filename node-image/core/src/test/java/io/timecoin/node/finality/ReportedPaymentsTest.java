@@ -405,6 +405,20 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(approvedAfter(rival)).doesNotContain(rival.txid());
     }
 
+    @Test
+    void aPaymentThatWaitsForAnOwnLockWithAFinalRivalFreezesNothing() {
+        Transaction loser = world.payment();
+        Transaction other = world.payments(1).getFirst();
+        report(REPORTER, List.of(join(new OutPoint(loser.txid(), 0), other)));
+        restart();
+        assertThat(approvedAfter(loser)).containsExactly(loser.txid());
+        show(world.secondPayment(), 0);
+
+        handOver(List.of());
+
+        assertThat(holderOfInput(other)).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void anUncheckedPaymentThatWasLockedSinceKeepsItsLockWhicheverIsCheckedFirst(int index) {

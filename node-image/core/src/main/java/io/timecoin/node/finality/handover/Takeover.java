@@ -105,11 +105,12 @@ final class Takeover {
 
     private Optional<Transaction> takeOwn(boolean isApproving) {
         Optional<Transaction> own = locked.findUndecided(ownLocks.remove());
-        if (own.isPresent() && conflicts.take(own.get(), isApproving)) {
-            // A payment may have been reported, and have waited, before this node locked its
-            // parent.
-            onOutputsCreated(own.get().txid());
-        }
+        own.ifPresent(transaction -> {
+            if (conflicts.take(transaction, isApproving)) {
+                // A reported child may have waited since before this node locked it.
+                onOutputsCreated(transaction.txid());
+            }
+        });
         return own;
     }
 
