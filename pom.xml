@@ -80,7 +80,6 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kube-api-test.version>7.5.2</kube-api-test.version>
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.17.3</micrometer.version>
     <networknt.version>2.0.8</networknt.version>

@@ -231,12 +231,6 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kube-api-test</artifactId>
-      <version>${kube-api-test.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -259,17 +253,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <!-- Each new client wraps the key of the tests' own API server, in memory: 10,000 rounds by default. -->
-            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
-          </systemPropertyVariables>
           <!-- Inherited by etcd, kube-apiserver and kubectl. -->
           <environmentVariables>
             <!-- Go collects garbage less often, up to a heap of this size. -->
             <GOGC>400</GOGC>
             <GOMEMLIMIT>1536MiB</GOMEMLIMIT>
-            <!-- The data lasts for one run, and a busy disk would delay every write. -->
-            <ETCD_UNSAFE_NO_FSYNC>true</ETCD_UNSAFE_NO_FSYNC>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -1,10 +1,6 @@
 package io.timecoin.operator.controller.cluster;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
-import io.fabric8.kubeapitest.KubeAPIServer;
-import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
-import io.fabric8.kubeapitest.Utils;
-import io.fabric8.kubeapitest.binary.OSInfo;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionStatus;
 import io.fabric8.kubernetes.client.Config;
@@ -12,11 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.operator.controller.TestClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,16 +28,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 public final class ApiServer implements ExecutionCondition, ParameterResolver {
     private static final Namespace STORE = Namespace.create(ApiServer.class);
 
-    /** Startup takes seconds, or minutes on a heavily loaded machine. */
-    private static final int STARTUP_MILLIS = 240_000;
-
     private static final Path CRD = Path.of("../../crds/timenetworks.time-coin.io.yaml");
 
     /** A running server. */
     public static final class Running implements AutoCloseable {
         private final Path programs;
-        private final Path folder;
-        private final KubeAPIServer server;
+        private final ControlPlane server;
         private final KubernetesClient admin;
         private final Watches watches;
         private Optional<String> installation = Optional.empty();
@@ -55,21 +44,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             // disable.
             AmazonCorrettoCryptoProvider.install();
             try {
-                folder = Files.createTempDirectory("api-server");
-                Path binaries = folder.resolve("k8s/1.34.0" + Utils.platformSuffix(new OSInfo()));
-                Files.createDirectories(binaries.getParent());
-                Files.createSymbolicLink(binaries, programs);
-                server =
-                        new KubeAPIServer(
-                                KubeAPIServerConfigBuilder.anAPIServerConfig()
-                                        .withTestDir(folder.toString())
-                                        .withApiServerVersion("1.34.0")
-                                        .withOfflineMode(true)
-                                        .withApiServerFlag("--enable-priority-and-fairness=false")
-                                        .withStartupTimeout(STARTUP_MILLIS)
-                                        .build());
-                server.start();
-                Files.writeString(folder.resolve("kubeconfig"), server.getKubeConfigYaml());
+                server = new ControlPlane(programs);
                 admin = client();
                 admin.load(Files.newInputStream(CRD)).create();
                 awaitCrd();
@@ -109,35 +84,25 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
         /** A new admin client. */
         public KubernetesClient client() {
-            return TestClients.builder(Config.fromKubeconfig(server.getKubeConfigYaml())).build();
+            return TestClients.builder(Config.fromKubeconfig(server.kubeconfig())).build();
         }
 
         /** A new client that impersonates a service account. */
         public KubernetesClient clientOf(String namespace, String account) {
-            Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
+            Config config = Config.fromKubeconfig(server.kubeconfig());
             config.setImpersonateUsername("system:serviceaccount:" + namespace + ":" + account);
             return TestClients.builder(config).build();
         }
 
         /** Runs kubectl against this server; returns what it printed. */
         public String kubectl(String... arguments) {
-            try {
-                List<String> command = new ArrayList<>();
-                command.add(programs.resolve("kubectl").toString());
-                command.add("--kubeconfig=" + folder.resolve("kubeconfig"));
-                command.add("--cache-dir=" + folder.resolve("kubectl-cache"));
-                command.addAll(List.of(arguments));
-                Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-                return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return server.kubectl(arguments);
         }
 
         /** Applies manifests as admin. Fails with kubectl's output if one is rejected. */
         public void apply(String yaml) {
             try {
-                Path file = Files.createTempFile(folder, "apply", ".yaml");
+                Path file = Files.createTempFile(server.folder(), "apply", ".yaml");
                 Files.writeString(file, yaml);
                 String printed =
                         kubectl(
@@ -156,14 +121,14 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
         /** A new admin client that connects through a {@link FaultyProxy}. */
         public KubernetesClient client(FaultyProxy proxy) {
-            Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
+            Config config = Config.fromKubeconfig(server.kubeconfig());
             config.setMasterUrl("https://127.0.0.1:" + proxy.port());
             return TestClients.builder(config).build();
         }
 
         /** A new admin client whose requests are recorded. */
         public KubernetesClient client(Requests requests) {
-            return TestClients.builder(Config.fromKubeconfig(server.getKubeConfigYaml()))
+            return TestClients.builder(Config.fromKubeconfig(server.kubeconfig()))
                     .withHttpClientBuilderConsumer(
                             http -> http.addOrReplaceInterceptor("requests", requests))
                     .build();
@@ -171,12 +136,11 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
         /** The server's loopback port. */
         public int port() {
-            return URI.create(Config.fromKubeconfig(server.getKubeConfigYaml()).getMasterUrl())
-                    .getPort();
+            return server.port();
         }
 
         public String kubeconfig() {
-            return server.getKubeConfigYaml();
+            return server.kubeconfig();
         }
 
         private void awaitCrd() {
@@ -185,14 +149,16 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
                     .customResourceDefinitions()
                     .withName("timenetworks.time-coin.io")
                     .waitUntilCondition(
-                            ApiServer::isEstablished, STARTUP_MILLIS, TimeUnit.MILLISECONDS);
+                            ApiServer::isEstablished,
+                            ControlPlane.STARTUP_TIMEOUT.toSeconds(),
+                            TimeUnit.SECONDS);
         }
 
         @Override
         public void close() {
             watches.close();
             admin.close();
-            server.stop();
+            server.close();
         }
     }
 
