@@ -11,6 +11,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.timecoin.api.NodeAccess;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
@@ -20,12 +23,13 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Reportable;
 import io.timecoin.node.status.NodeStatus;
-import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.Timenet;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -261,17 +265,21 @@ final class TestNetwork implements Reportable {
         return new Names(name).pod(masternode);
     }
 
-    /** The node's status, or empty if it does not respond. */
+    /** The node's status, or empty if it does not respond. Unlike the API server's proxy, a port forward passes the NetworkPolicy. */
     Optional<NodeStatus> node(String masternode) {
-        String path =
-                "/api/v1/namespaces/%s/pods/%s:%d/proxy/status"
-                        .formatted(namespace, pod(masternode), RPC_PORT);
-        try {
-            String answer = cluster.client().raw(path);
-            return answer == null ? Optional.empty() : Optional.of(StatusCodec.parse(answer));
-        } catch (KubernetesClientException | IllegalArgumentException notNow) {
+        try (LocalPortForward forward = forward(masternode);
+                RpcClient node = new RpcClient(accessBy(forward))) {
+            return Optional.of(node.status());
+        } catch (KubernetesClientException | RpcException notNow) {
             return Optional.empty();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError("cannot ask %s for its status".formatted(masternode), e);
         }
+    }
+
+    private static NodeAccess accessBy(LocalPortForward forward) {
+        return new NodeAccess(
+                URI.create("http://127.0.0.1:" + forward.getLocalPort()), Optional.empty());
     }
 
     /** Forwards a loopback port to the masternode's RPC port. */
