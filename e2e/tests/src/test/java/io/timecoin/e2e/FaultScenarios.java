@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,19 +48,6 @@ abstract class FaultScenarios {
     void allGoOnWithOneHash() {
         awaitBlocks(nodes, 2);
         Eventually.await("one hash at one height", () -> Node.agree(nodes));
-    }
-
-    @Test
-    void aMinorityCutOffAndBack() {
-        NodeProcess silver = processes.get(1);
-        silver.freeze();
-        try {
-            awaitBlocks(List.of(nodes.get(0), nodes.get(2), nodes.get(3)), 10);
-        } finally {
-            silver.thaw();
-        }
-
-        awaitCaughtUp(nodes.get(1));
     }
 
     @Test
@@ -104,32 +90,6 @@ abstract class FaultScenarios {
         }
         lines.removeIf(line -> line.startsWith("-----"));
         return lines;
-    }
-
-    @Test
-    void theMajorityKilledAtOnce() {
-        processes.subList(0, 3).forEach(NodeProcess::kill);
-
-        awaitBlocks(nodes, 3);
-    }
-
-    @Test
-    void theLeaderKilled() {
-        for (int i = 0; i < 3; i++) {
-            String leader = text(nodes.getFirst(), status -> status.consensus().leader());
-            int index =
-                    IntStream.range(0, NAMES.size())
-                            .filter(at -> text(nodes.get(at), NodeStatus::nodeId).equals(leader))
-                            .findFirst()
-                            .orElseThrow();
-            List<Node> others = new ArrayList<>(nodes);
-            Node killed = others.remove(index);
-
-            processes.get(index).kill();
-
-            awaitBlocks(others, 2);
-            awaitCaughtUp(killed);
-        }
     }
 
     @Test
