@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A container with its own systemd, users and network. It sees this machine's files through an overlay that is discarded on exit. */
@@ -34,6 +35,15 @@ final class Host implements AutoCloseable {
     Host(String name, String network, Path given) {
         this.name = name;
         this.machine = start(name, network, given);
+        try {
+            prepare();
+        } catch (AssertionError | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void prepare() {
         Eventually.await("systemd of " + name, this::isUp);
         // Container images forbid packages from starting services; a real host does not.
         run("rm", "-f", POLICY);
@@ -178,7 +188,9 @@ final class Host implements AutoCloseable {
     /** Kills the host, because a graceful shutdown would wait until the other masternodes can keep a quorum. */
     @Override
     public void close() {
-        machine.children().forEach(ProcessHandle::destroyForcibly);
-        machine.onExit().join();
+        // A host that is still booting has no systemd yet.
+        do {
+            machine.children().forEach(ProcessHandle::destroyForcibly);
+        } while (machine.onExit().completeOnTimeout(machine, 1, TimeUnit.SECONDS).join().isAlive());
     }
 }

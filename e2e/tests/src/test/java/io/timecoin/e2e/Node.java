@@ -76,7 +76,6 @@ public record Node(String address) {
         } catch (IOException notThere) {
             return Optional.empty();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
     }

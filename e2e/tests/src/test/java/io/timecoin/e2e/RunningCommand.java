@@ -65,7 +65,7 @@ public final class RunningCommand implements StartedCommand {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            // The test's timeout. The flag stays cleared, because its cleanup runs commands too.
             throw new IllegalStateException(
                     "interrupted while waiting for %s. It printed:\n%s"
                             .formatted(command, output()),

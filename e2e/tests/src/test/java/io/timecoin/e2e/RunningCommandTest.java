@@ -33,6 +33,17 @@ class RunningCommandTest {
     }
 
     @Test
+    void aTimeoutOfTheTestKillsTheCommandAndItsCleanupCanStillRunCommands() {
+        RunningCommand hung = shell("exec sleep 600");
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(hung::finish).hasMessageContaining("interrupted while waiting");
+
+        assertThat(shell("echo down").finish().output()).contains("down");
+        Eventually.await("the end of the process", () -> !hung.isAlive());
+    }
+
+    @Test
     void aCommandThatEndsWithoutTheAwaitedLineFailsWithItsOutput() {
         try (RunningCommand command = shell("echo refused >&2")) {
             assertThatThrownBy(() -> command.awaitLine("paying")).hasMessageContaining("refused");
