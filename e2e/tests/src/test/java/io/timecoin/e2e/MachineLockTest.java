@@ -1,47 +1,13 @@
 package io.timecoin.e2e;
 
-import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class MachineLockTest {
-    private final MachineLock lock = new MachineLock(() -> 0);
-
-    @Test
-    void aThirdClassWaitsForIdleTimeThatLasts() {
-        Deque<Double> samples = new ArrayDeque<>(nCopies(5, 0.2));
-        samples.addAll(nCopies(120, 1.0));
-        samples.addAll(nCopies(9, 0.2));
-        MachineLock measuring = new MachineLock(samples::remove);
-
-        measuring.share();
-        measuring.share();
-        assertThat(samples).as("the first two start at any load").hasSize(134);
-
-        measuring.share();
-        assertThat(samples).isEmpty();
-    }
-
-    @Test
-    void onABusyMachineAClassStartsWhenAnotherEnds() {
-        Deque<MachineLock.Share> running = new ArrayDeque<>();
-        MachineLock busy =
-                new MachineLock(() -> {
-                    running.remove().close();
-                    return 1;
-                });
-        running.add(busy.share());
-        running.add(busy.share());
-
-        busy.share();
-
-        assertThat(running).hasSize(1);
-    }
+    private final MachineLock lock = new MachineLock();
 
     @Test
     void aTestIsAloneOnlyAfterTheOthersIncludingThoseThatStartedMeanwhile() throws Exception {
