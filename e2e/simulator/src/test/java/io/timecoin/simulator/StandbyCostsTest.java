@@ -6,9 +6,11 @@ import io.timecoin.simulator.StandbyCosts.Purpose;
 import io.timecoin.simulator.StandbyCosts.Unit;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Twelve voters with 12 and with 48 standbys. */
+@Tag("slow")
 class StandbyCostsTest {
     @Test
     void noCostOfANodeGrowsFasterThanTheNumberOfStandbys() {

@@ -7,6 +7,7 @@ import io.timecoin.wallet.WalletFile;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class DepositsTest {
     }
 
     @Test
+    @Tag("slow")
     void anAddressThatWasPaidIsNotHandedOutAgain() throws Exception {
         assertThat(shell.run("wallet", "new-address")).isZero();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class LabelTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsWatchedIsTheWalletsBalanceNot() {
         shell.node().answer("listunspent", "[]");
         shell.node()

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Wallets with more addresses, coins and transactions than one call to a node covers, and coins that are not spendable. */
+@Tag("slow")
 class LargeWalletTest {
     private static final String OTHER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     private static final long DAY = 86_400;

@@ -11,10 +11,12 @@ import io.timecoin.wallet.WalletFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads a passphrase in a process with an ASCII-only locale, as in a container or a service. */
+@Tag("slow")
 class PassphraseLocaleTest {
     /** "schöne Grüße 漢" as UTF-8 escapes for {@code printf}, independent of this process's encoding. */
     private static final String OCTAL = "sch\\303\\266ne Gr\\303\\274\\303\\237e \\346\\274\\242";

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class SeveralNetworksTest {
     }
 
     @Test
+    @Tag("slow")
     void walletAsksItsOwnNetwork() {
         assertThat(wallet("create", "-n", "beta")).isZero();
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ class TimeCliTest extends WithStubNode {
     }
 
     @Test
+    @Tag("slow")
     void balanceCountsAllCoinsHoweverManyPagesTheyFill() {
         wallet("create", "--genesis", file("genesis.json"));
         String owner = out().strip();

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class WalletCommandsTest extends WithStubNode {
     }
 
     @Test
+    @Tag("slow")
     void walletIsMadeWithoutANodeAndShowsItsAddresses() {
         node.close();
 

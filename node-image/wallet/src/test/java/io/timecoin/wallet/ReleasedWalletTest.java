@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A wallet file from a release opens with all its content, which is preserved. */
+@Tag("slow")
 class ReleasedWalletTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String PASSPHRASE = "released-main";

@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -229,6 +230,7 @@ class WalletFileTest {
     }
 
     @Test
+    @Tag("slow")
     void usualCostIsAccepted() throws Exception {
         WalletFile.create(file(), wallet(), PASSPHRASE).close();
         WalletFile.open(file(), PASSPHRASE).close();

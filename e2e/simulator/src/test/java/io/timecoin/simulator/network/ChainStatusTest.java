@@ -11,6 +11,7 @@ import io.timecoin.simulator.scenario.OutageScenarios;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All nodes report the same chain state and peer heights (api.md, Status). */
@@ -102,6 +103,7 @@ class ChainStatusTest {
     }
 
     @Test
+    @Tag("slow")
     void aNewNodeSyncsAfterEveryKeyOfTheGenesisWasRotated() {
         List<Integer> lineLimits = new ArrayList<>();
         NetworkObserver observer =

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Misbehaviour of a peer after its handshake: the faults in protocol.md, Reference nodes that a peer can cause. */
@@ -116,6 +117,7 @@ class HostilePeersTest {
     }
 
     @Test
+    @Tag("slow")
     void aRangeToTheEndOfNumbersIsAnsweredWithAHundredAndOneBlocksAtMost() {
         network.run(Duration.ofMinutes(5));
         for (long end : List.of(-1L, Long.MAX_VALUE, Long.MIN_VALUE)) {

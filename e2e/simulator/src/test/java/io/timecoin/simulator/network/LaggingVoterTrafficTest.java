@@ -7,9 +7,11 @@ import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the other voters send to one that has missed a decision. */
+@Tag("slow")
 class LaggingVoterTrafficTest {
     private static final int VOTERS = 33;
 

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages that a large set exchanges between blocks. Each one wakes a node. */
+@Tag("slow")
 class LargeSetTrafficTest {
     private static final int VOTERS = 30;
     private static final int LINKS = VOTERS * (VOTERS - 1);

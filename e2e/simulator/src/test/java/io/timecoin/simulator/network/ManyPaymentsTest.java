@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node pauses between its passes over a proposal with thousands of payments. What arrives in a pause causes no extra work. */
+@Tag("slow")
 class ManyPaymentsTest {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int PAYMENTS = 2_048;

@@ -6,6 +6,7 @@ import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ class PresenceTest {
     }
 
     @Test
+    @Tag("slow")
     void aMasternodeHeardThroughRelaysCountsWhileItLivesAndAtMostFifteenSecondsLonger() {
         network.conditions().disconnectPairwise(Set.of(observer, network.node(1)));
         network.startAll();

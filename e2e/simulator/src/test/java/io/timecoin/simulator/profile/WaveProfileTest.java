@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the time of a rollout is split into phases. All durations are virtual. */
@@ -55,6 +56,7 @@ class WaveProfileTest {
     }
 
     @Test
+    @Tag("slow")
     void aSimulatedUpgradeSpendsTimeInEachStepOfARestart() {
         WaveProfile profile = SimulatedUpgrade.measure(4, 1);
 

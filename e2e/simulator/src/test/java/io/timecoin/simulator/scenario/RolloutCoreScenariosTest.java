@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rollout core against simulated nodes. All durations are virtual. */
+@Tag("slow")
 class RolloutCoreScenariosTest {
 
     private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
@@ -81,7 +82,6 @@ class RolloutCoreScenariosTest {
     }
 
     @Test
-    @Tag("slow")
     void tenMasternodesWithACanaryRunTheNewImageWithinFiveMinutesBetweenTenMinuteBlocks() {
         Cluster mainnet = new Cluster(10, TEN_MINUTES);
         mainnet.operator.configure(rollout -> rollout.put("canary", 1));
@@ -170,7 +170,6 @@ class RolloutCoreScenariosTest {
     }
 
     @Test
-    @Tag("slow")
     void anImageThatApprovesNoPaymentsIsRolledBackBetweenTenMinuteBlocks() {
         RolloutCoreScenarios.imageWithoutApprovals(simulation, TEN_MINUTES);
     }
@@ -221,7 +220,6 @@ class RolloutCoreScenariosTest {
 
     @ParameterizedTest
     @EnumSource(names = {"QUORUM_CRASHES", "VOTES_ARE_LOST", "APPROVALS_ARE_LOST"})
-    @Tag("slow")
     void aConditionSaysWhatHasStoppedBetweenTenMinuteBlocks(HaltScenario halt) {
         halt.isReported(simulation, TEN_MINUTES);
     }

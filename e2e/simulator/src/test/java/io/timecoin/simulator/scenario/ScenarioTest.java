@@ -7,6 +7,7 @@ import io.timecoin.simulator.check.EffectDigest;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.Violation;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScenarioTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 1);
 
-    static Stream<Scenario> small() {
-        return Stream.of(Scenario.values()).filter(scenario -> !scenario.isLarge());
+    /** Each takes over two seconds. */
+    private static final Set<Scenario> SLOW =
+            Set.of(
+                    Scenario.WIDEST_WAVES,
+                    Scenario.KILL_AT_EVERY_PERSIST_POINT,
+                    Scenario.ALL_PACKETS_LOST,
+                    Scenario.PAYMENTS_OF_ALL_SIZES,
+                    Scenario.BLOCK_ON_SLOW_LINKS,
+                    Scenario.LONG_CHAIN,
+                    Scenario.SEVEN_SHRINK_TO_FOUR,
+                    Scenario.ROLLOUT);
+
+    static Stream<Scenario> quick() {
+        return Stream.of(Scenario.values())
+                .filter(scenario -> !scenario.isLarge() && !SLOW.contains(scenario));
+    }
+
+    static Stream<Scenario> slow() {
+        return SLOW.stream().sorted();
     }
 
     /** The large scenarios that have no test of their own. */
@@ -38,11 +56,18 @@ class ScenarioTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("small")
+    @MethodSource("quick")
     void holds(Scenario scenario) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             run(scenario, seed);
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("slow")
+    @Tag("slow")
+    void holdsInALongRun(Scenario scenario) {
+        holds(scenario);
     }
 
     @Test
@@ -91,6 +116,7 @@ class ScenarioTest {
                 "ASYNCHRONOUS",
                 "GENERATED"
             })
+    @Tag("slow")
     void isTheSameWithTheSameSeed(Scenario scenario) {
         EffectDigest first = new EffectDigest();
         EffectDigest second = new EffectDigest();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class ProcessesTest {
 
     /** Repeated, because the parent must reap the process in the middle of a check. */
     @Test
+    @Tag("slow")
     void aProcessThatEndedDoesNotRunAgainWhileItIsReaped() throws IOException {
         for (int i = 0; i < 500; i++) {
             Process killed = new ProcessBuilder("cat").start();

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Under any message order, no output has two certificates, no block carries an uncertified spend, and every certified
  * transaction eventually reaches the chain.
  */
+@Tag("slow")
 class FinalitySimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.finality", 20);
     private static final int STEPS = 3_000;
@@ -60,7 +61,6 @@ class FinalitySimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    @Tag("slow")
     void aPlantedMistakeIsFound(FinalityDefect defect) {
         assertThat(
                         Seeds.firstViolation(

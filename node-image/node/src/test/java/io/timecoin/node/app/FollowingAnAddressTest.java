@@ -18,10 +18,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shop tracks its address on a real node: through notifications while connected, and with a cursor after a disconnect. */
+@Tag("slow")
 class FollowingAnAddressTest {
     private static final String SHOP = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final String BYSTANDER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";

@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers whose DNS names change their address. */
+@Tag("slow")
 class MovedPeersTest {
     @Test
     void aNameIsLookedUpAnewEachTime(@TempDir Path services) throws Exception {

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interoperation with reference nodes, which {@code peers} lists without an id (protocol.md, Reference nodes). */
+@Tag("slow")
 class ReferenceConnectionsTest {
     /** A busy reference node loses parts of lines longer than a few kilobytes (protocol.md, Reference nodes). */
     private static final int SHORT_LINE = 8_192;

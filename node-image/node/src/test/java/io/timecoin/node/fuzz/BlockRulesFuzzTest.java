@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Fuzzes validation with slightly corrupted blocks. */
 @Tag("fuzz")
+@Tag("slow")
 class BlockRulesFuzzTest {
     private static final int MAX_CHANGES = 16;
 

@@ -10,6 +10,7 @@ import io.timecoin.node.wire.codec.Parsed;
 import org.junit.jupiter.api.Tag;
 
 @Tag("fuzz")
+@Tag("slow")
 class MessageFuzzTest {
     private static final MessageCodec CODEC = new MessageCodec();
 

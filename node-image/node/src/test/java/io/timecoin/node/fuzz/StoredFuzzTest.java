@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Each stored binary value is either rejected or re-encodes to exactly the same bytes. */
 @Tag("fuzz")
+@Tag("slow")
 class StoredFuzzTest {
     @FuzzTest(maxDuration = "30m")
     void anyImageIsABlockOrIsRefused(byte[] bytes) {

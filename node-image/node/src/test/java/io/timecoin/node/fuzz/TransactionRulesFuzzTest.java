@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Fuzzes validation with slightly corrupted transactions. */
 @Tag("fuzz")
+@Tag("slow")
 class TransactionRulesFuzzTest {
     private static final int MAX_CHANGES = 16;
     private static final long TIME = 100_000_000;

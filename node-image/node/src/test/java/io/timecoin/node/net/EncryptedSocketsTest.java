@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections between nodes with and without encryption, and through a man in the middle. */
@@ -112,6 +113,7 @@ class EncryptedSocketsTest {
     }
 
     @Test
+    @Tag("slow")
     void whoRelaysBetweenTwoNodesReadsNothingAfterTheirAgreement() throws Exception {
         TableNode acceptor = node(higher(), Encryption.PREFERRED);
         Eavesdropper between = new Eavesdropper(acceptor.asPeer().address());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The decoder yields the same messages however the input is split into chunks. */
 @Tag("fuzz")
+@Tag("slow")
 class FramingFuzzTest {
     private static final int MAX_PIECE = 6_000;
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class LargeTransfersTest extends ServedNode {
     }
 
     @Test
+    @Tag("slow")
     void largestPaymentArrivesOverHttpAndManyOverOneWebSocket() throws Exception {
         int padding = TransactionRules.MAX_BYTES - Bincode.encode(padded(0)).length();
         String hex = Bincode.encode(padded(padding)).toHex();
@@ -71,6 +73,7 @@ class LargeTransfersTest extends ServedNode {
     }
 
     @Test
+    @Tag("slow")
     void fullBlockIsServedWithItsTransactionsOverHttpAndWebSocket() throws Exception {
         node.fillBlock(Collections.nCopies(IN_A_FULL_BLOCK, SMALL));
 

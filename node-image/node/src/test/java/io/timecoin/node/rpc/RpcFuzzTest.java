@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 
 @Tag("fuzz")
+@Tag("slow")
 class RpcFuzzTest {
     private static final JsonRpc RPC = new JsonRpc(Methods.of(new FakeNode(), _ -> true));
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The real store, in each format, keeps what the core may assume. A store is identified by its directory. */
 @ParameterizedClass(name = "format {0}")
 @ValueSource(ints = {1, 2})
+@Tag("slow")
 class ChainStoreContractTest extends StoreContract<Path> {
     private static final StoreIdentity IDENTITY = new StoreIdentity(GENESIS, KEY);
 

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class JournalTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void randomWritesRestartsAndAMigrationChangeNoAnswer(long seed) {
         Random random = new Random(seed);
         int migratedAt = random.nextInt(40);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class PreparedCommitTest {
     }
 
     @Test
+    @Tag("slow")
     void theJournalEvictsTheBlocksPaymentsInBetween() throws IOException {
         migrate();
         finalizePayments(paid);
@@ -127,6 +129,7 @@ class PreparedCommitTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void anotherBlockOfTheSameHeightReplacesThePreparedOne(boolean isPreparedLate)
             throws IOException {
         migrate();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A store at height 7, whose record is lower, is replaced by one at height 2 or below (finality.md, Approving after a repair). */
 @ParameterizedClass
 @EnumSource
+@Tag("slow")
 class SigningStateTest {
     private static final long HEAD = 7;
     private static final long BLOCKS_AFTER_LOSS = 18;

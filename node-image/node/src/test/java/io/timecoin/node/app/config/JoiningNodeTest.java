@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class JoiningNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void itAsksItsPeerForTheGenesisKeepsItAndFollowsTheChain() throws Exception {
         nodes.addAll(TestNode.network(directory, 1));
         TestNode first = nodes.getFirst();

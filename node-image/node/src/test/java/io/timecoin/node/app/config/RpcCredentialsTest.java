@@ -23,6 +23,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class RpcCredentialsTest {
     }
 
     @Test
+    @Tag("slow")
     void clientTokenCannotStopTheNodeAndRotatesWithoutARestart() throws Exception {
         Files.writeString(tokens.resolve("typo"), "short");
         node.start(Map.of("rpc.clientTokenDir", tokens.toString()));
@@ -104,6 +106,7 @@ class RpcCredentialsTest {
     }
 
     @Test
+    @Tag("slow")
     void renewedCertificateIsServedWithoutARestart() throws Exception {
         install("pkcs1", "pkcs1");
         node.start(withTls());

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose UTXO set differs from the certified one repairs itself (consensus.md, Faults). */
+@Tag("slow")
 class WrongOutputsTest {
     @TempDir private Path directory;
 

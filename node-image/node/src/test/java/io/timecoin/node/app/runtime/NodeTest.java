@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("slow")
     void fourNodesFormAMeshCommitBlocksAndTakeOneBackAfterARestart() throws Exception {
         nodes = TestNode.network(directory, 4);
         for (TestNode node : nodes) {
@@ -78,6 +80,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeBuiltForTheOtherNetworkRunsButNobodyTalksToIt() throws Exception {
         nodes = TestNode.network(directory, 2);
         nodes.getFirst().start();
@@ -92,6 +95,7 @@ class NodeTest {
     }
 
     @Test
+    @Tag("slow")
     void dataAreVerifiedBackedUpAndFetchedAgainByCommand() throws Exception {
         nodes = TestNode.network(directory, 1);
         TestNode node = nodes.getFirst();

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ class SubscribedClientTest {
     }
 
     @Test
+    @Tag("slow")
     void aSlowClientLosesItsOldestNoticesAndTheNextOneSaysHowMany() throws Exception {
         subscribe("\"utxos\"");
         IntStream.range(0, 2 * OUTPUTS_OF_A_FULL_BLOCK).forEach(this::publishOutput);

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The memory cost of slow and incomplete transfers at the default limits. */
@@ -132,6 +133,7 @@ class ClientMemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void webSocketWhoseMessageDoesNotFitIsToldToTryLater() throws Exception {
         fillBudgetWithUploads();
         RawClient socket = connect();

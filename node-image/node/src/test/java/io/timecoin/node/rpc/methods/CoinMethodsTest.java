@@ -10,6 +10,7 @@ import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CoinMethodsTest {
@@ -82,6 +83,7 @@ class CoinMethodsTest {
     }
 
     @Test
+    @Tag("slow")
     void pagesOfCoinsHaveEachOnceAndWhatIsFilteredTakesNoRoom() throws Exception {
         node.ledger().reward(10_500);
         List<String> listed = new ArrayList<>();

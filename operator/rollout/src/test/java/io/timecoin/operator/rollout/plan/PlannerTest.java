@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class PlannerTest {
                     100  | 32,32,32,4
                     1000 | 332,332,332,4
                     """)
+    @Tag("slow")
     void wavesAreAsWideAsQuorumAllows(int masternodes, String widths) {
         Network network = look(gold(masternodes));
 

@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -281,6 +282,7 @@ class FailureTest {
     }
 
     @Test
+    @Tag("slow")
     void theFinalGateHasTimeForALongStablePeriod() {
         Scenario scenario = Scenario.running(Networks.spec(Networks.FOUR));
         TimeNetworkSpec patient =

@@ -1,11 +1,13 @@
 package io.timecoin.operator.rollout.simulation;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@link RolloutProperties} hold for generated sequences of edits, and each sequence reaches its spec. */
+@Tag("slow")
 class GeneratedEditsTest {
     private static final int SEQUENCES_PER_SEED = 10;
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 10);

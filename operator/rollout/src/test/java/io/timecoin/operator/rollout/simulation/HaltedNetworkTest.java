@@ -11,6 +11,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rollouts on a halted chain, and cases that must not count as a halt. */
@@ -115,6 +116,7 @@ class HaltedNetworkTest {
     }
 
     @Test
+    @Tag("slow")
     void anImageThatIsWrongItselfIsStillRolledBackOnAHaltedChain() {
         Scenario scenario =
                 upgradedWithTwoLost(Behaviour.WRONG_VERSION).run(Duration.ofMinutes(20));

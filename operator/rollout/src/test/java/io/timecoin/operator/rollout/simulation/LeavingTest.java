@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Masternodes that keep signing after a stop request, until the others can keep a quorum without them. */
@@ -141,6 +142,7 @@ class LeavingTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyAnUnresponsiveNodeRollsBackWithoutGracefulShutdown() {
         Scenario scenario = Scenario.running(SIX);
         int before = scenario.operator.actions().size();

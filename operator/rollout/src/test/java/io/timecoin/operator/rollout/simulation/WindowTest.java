@@ -10,6 +10,7 @@ import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class WindowTest {
     }
 
     @Test
+    @Tag("slow")
     void wavesThatTheWindowHasNoTimeForWaitForTheNextOne() {
         TimeNetworkSpec slow =
                 Networks.withRollout(
