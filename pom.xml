@@ -29,9 +29,6 @@
     <module>e2e/bench</module>
     <module>operator/release</module>
     <module>e2e/tests</module>
-    <module>.ci/lint</module>
-    <module>.ci/lint/main</module>
-    <module>.ci/lint/tests</module>
   </modules>
 
   <properties>
@@ -45,9 +42,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Replaced by tools that instrument tests; Surefire reads it late. -->
     <argLine/>
-    <!-- A plain build runs the quick tests; the profile "all" adds the rest. CONTRIBUTING.md describes the tags. -->
+    <!-- A plain build runs the quick tests; the profile "slow" runs others, and "all" both. CONTRIBUTING.md describes the tags. -->
+    <tests.included/>
     <tests.excluded>slow,nightly</tests.excluded>
     <skipITs>true</skipITs>
+    <!-- Runs with slow tests write elsewhere: a class can be in two runs, and .ci/report looks here for slow tests without the tag. -->
+    <tests.reports>surefire-reports</tests.reports>
     <!-- Seeds for each simulation. If empty, each test chooses its own number. -->
     <tests.seeds>1</tests.seeds>
     <!-- Several times what the slowest test takes on a busy machine. A test past it fails with a thread dump. -->
@@ -531,7 +531,9 @@
           </includes>
           <argLine>@{argLine} ${huge.pages} ${tests.jit} ${code.cache} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
+          <reportsDirectory>${project.build.directory}/${tests.reports}</reportsDirectory>
           <forkedProcessTimeoutInSeconds>${tests.jvm.timeout}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <seeds>${tests.seeds}</seeds>
@@ -549,12 +551,31 @@
 
   <profiles>
     <profile>
+      <id>slow</id>
+      <properties>
+        <tests.included>slow</tests.included>
+        <tests.excluded>nightly</tests.excluded>
+        <skipITs>false</skipITs>
+        <tests.seeds/>
+        <tests.reports>slow-reports</tests.reports>
+      </properties>
+    </profile>
+    <profile>
       <id>all</id>
       <properties>
         <tests.excluded>nightly</tests.excluded>
         <skipITs>false</skipITs>
         <tests.seeds/>
+        <tests.reports>slow-reports</tests.reports>
       </properties>
+    </profile>
+    <profile>
+      <id>lint</id>
+      <modules>
+        <module>.ci/lint</module>
+        <module>.ci/lint/main</module>
+        <module>.ci/lint/tests</module>
+      </modules>
     </profile>
     <profile>
       <!-- For .ci/nightly, which starts each of its parts in a JVM of its own with JUnit's console launcher. -->

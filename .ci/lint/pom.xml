@@ -17,7 +17,7 @@
   <description>
     Runs Error Prone and NullAway on the sources and tests of all modules. javac loads and warms them up again for each
     compilation, so one compilation for all modules takes half the CPU time of one for each. Sources and tests are
-    two modules, so that they run in parallel with each other and with the tour.
+    two modules, so that they run in parallel with each other and with the end-to-end tests.
   </description>
 
   <properties>

@@ -16,7 +16,7 @@ jobs:
       matrix:
         machine: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.machine }}
-    timeout-minutes: 90
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0} # the upgrade tests build the previous release from its commit
@@ -26,9 +26,10 @@ jobs:
         with: {go-version: stable, cache: false}
       # .ci/run installs an API server, kind and Helm with it.
       - uses: mamba-org/setup-micromamba@v2
-      # Root, because a skipped test fails the run: some tests boot hosts or mount a small disk.
-      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+      # Root, because a skipped test fails the run: some tests boot hosts or mount a small disk. A release needs every test.
+      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run $SCOPE
         env:
+          SCOPE: ${{ startsWith(github.ref, 'refs/tags/v') && '--all' || '' }}
           E2E_CLUSTERS: kind
       - name: Let the runner read the reports, which only their owner may
         if: failure()

@@ -14,10 +14,11 @@ jobs:
     timeout-minutes: 340
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 0} # the soak builds the previous release from its commit
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/nightly --fuzz 20m --seeds 10
+      - run: .ci/nightly --fuzz 20m --seeds 10 --may-skip '^outages-'
       - name: Keep the logs and the inputs that failed
         if: failure() || cancelled()
         uses: actions/upload-artifact@v4
@@ -35,6 +36,42 @@ jobs:
       - name: Show the recovery times
         if: always()
         run: grep 'after an outage' target/nightly/outages-*/log
+
+  # A push runs only one end-to-end test of each main job.
+  all-tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v7
+        with: {fetch-depth: 0}
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: "25"}
+      - uses: actions/setup-go@v7
+        with: {go-version: stable, cache: false}
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/run --all
+        env:
+          E2E_CLUSTERS: kind
+      - name: Let the runner read the reports, which only their owner may
+        if: failure()
+        run: sudo chown -R "$USER" e2e/tests/target/reports || true
+      - name: Keep the reports on the networks of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with: {name: reports, path: e2e/tests/target/reports}
+
+  mutants:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: .ci/mutants
+      - name: Keep the reports on the surviving mutants
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with: {name: mutants, path: target/mutants}
 
   generated-clusters:
     runs-on: ubuntu-24.04

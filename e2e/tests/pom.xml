@@ -19,9 +19,7 @@
     <library.skip>true</library.skip>
     <!-- The quick run has one integration test. -->
     <skipITs>false</skipITs>
-    <integration-tests>**/TourIT.java</integration-tests>
-    <!-- Set by ./timenet test with its option for all tests: see SharedBuilds. -->
-    <tests.everything>false</tests.everything>
+    <integration-tests>**/FirstStepsIT.java</integration-tests>
   </properties>
 
   <dependencies>
@@ -83,7 +81,8 @@
           </includes>
           <systemPropertyVariables>
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
-            <builds.first>${tests.everything}</builds.first>
+            <!-- A test that times out must remove its networks before this JVM exits. Each of its waits has a timeout too. -->
+            <junit.jupiter.execution.timeout.thread.mode.default>SAME_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>
           <!-- Ryuk would have to be pulled; the tests remove their own containers. -->
           <environmentVariables>
@@ -96,9 +95,17 @@
 
   <profiles>
     <profile>
+      <!-- One test of each main job, and the only one of the local platform's stored state. -->
+      <id>slow</id>
+      <properties>
+        <integration-tests>**/TourIT.java,**/CheckIT.java,**/kubernetes/RolloutIT.java,**/kubernetes/UpgradeIT.java,**/ReleasedNetworkIT.java</integration-tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- TourIT includes the first steps. -->
       <id>all</id>
       <properties>
-        <integration-tests>**/*IT.java</integration-tests>
+        <integration-tests>**/*IT.java,!**/FirstStepsIT.java</integration-tests>
       </properties>
     </profile>
   </profiles>

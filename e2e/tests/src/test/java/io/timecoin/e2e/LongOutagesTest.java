@@ -36,7 +36,10 @@ class LongOutagesTest {
     private static final boolean PRODUCTION = Boolean.getBoolean("outages.production");
 
     private static final List<Duration> OUTAGES =
-            Stream.of(10, 30, 120, 600).map(Duration::ofSeconds).toList();
+            Stream.of(10, 30, 120, 600)
+                    .filter(seconds -> seconds <= Integer.getInteger("outages.longest", seconds))
+                    .map(Duration::ofSeconds)
+                    .toList();
 
     /** The promise for up to ten voters. */
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(10);

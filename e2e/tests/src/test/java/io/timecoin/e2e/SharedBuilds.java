@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testcontainers.DockerClientFactory;
 
 /**
- * In a run of all tests, builds the images and releases before the first class starts. Beside running networks they would take several
+ * With {@code -Dbuilds.first=true}, builds the images and releases before the first class starts. Beside running networks they would take several
  * times as long, while the networks that wait for them keep using CPU. Other runs build each on its first use.
  */
 public final class SharedBuilds implements BeforeAllCallback {

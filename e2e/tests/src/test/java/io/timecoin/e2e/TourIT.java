@@ -1,40 +1,20 @@
 package io.timecoin.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.timecoin.cli.context.PortBlock;
-import io.timecoin.cli.context.StateFiles;
-import io.timecoin.docs.PageCommand;
-import io.timecoin.timenet.state.NetworkFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs each command of the local tour from its page, and checks that the output matches the page. */
+/** The whole local tour. The rest of its page requires a cluster. */
 @Order(1)
 class TourIT {
-    /** The rest of the page requires a cluster. */
-    private static final String END = "## The same on Kubernetes";
+    private final Timenet timenet;
 
-    /** The prefix of RPC addresses on the page, which assumes that the first port block is free. */
-    private static final String ADDRESS = "127.0.0.1:241";
-
-    /** Output that varies between runs: numbers, durations and hashes. */
-    private static final Pattern VARYING = Pattern.compile("\\d+(\\.\\d+)?s?[;,]?|[0-9a-f]{12}");
-
-    private static final String ANYTHING = "…";
-
-    @TempDir private Path folder = Path.of("");
-    private Timenet timenet = new Timenet(folder);
+    TourIT(@TempDir Path folder) {
+        timenet = new Timenet(folder);
+    }
 
     @AfterEach
     void takeDown() {
@@ -43,80 +23,6 @@ class TourIT {
 
     @Test
     void everyCommandDoesWhatThePageShows() throws IOException {
-        timenet = new Timenet(folder);
-        Path page = timenet.page("tour.md");
-        int end = Files.readAllLines(page).indexOf(END);
-        List<PageCommand> commands =
-                PageCommand.of(page).stream().filter(command -> command.line() <= end).toList();
-        assertThat(commands).hasSizeGreaterThan(10);
-
-        commands.forEach(this::follow);
-    }
-
-    private void follow(PageCommand command) {
-        String where = "%s, line %d of the tour".formatted(command.text(), command.line());
-        if (command.text().startsWith("./timenet status")) {
-            // The effect of the previous command becomes visible after a delay.
-            Eventually.await("what is shown for " + where, () -> missing(command).isEmpty());
-            return;
-        }
-        CommandResult answer = run(command);
-        int exitCode = command.output().contains("RolloutFailed") ? 1 : 0;
-        assertThat(answer.exitCode())
-                .as("%s says:\n%s", where, answer.output())
-                .isEqualTo(exitCode);
-        assertThat(missing(command, answer))
-                .as("%s says, without these lines of the page:\n%s", where, answer.output())
-                .isEmpty();
-    }
-
-    private CommandResult run(PageCommand command) {
-        return timenet.shell(here(command).text());
-    }
-
-    private List<String> missing(PageCommand command) {
-        return missing(command, run(command));
-    }
-
-    /** The expected lines that the output lacks, starting at the first one that is not found in order. */
-    private List<String> missing(PageCommand command, CommandResult answer) {
-        List<String> shown =
-                here(command)
-                        .output()
-                        .lines()
-                        .filter(line -> !line.isBlank() && !line.equals(ANYTHING))
-                        .toList();
-        Iterator<String> said = answer.output().lines().map(String::strip).iterator();
-        for (int i = 0; i < shown.size(); i++) {
-            Pattern line = pattern(shown.get(i));
-            boolean found = false;
-            while (!found && said.hasNext()) {
-                found = line.matcher(said.next()).matches();
-            }
-            if (!found) {
-                return shown.subList(i, shown.size());
-            }
-        }
-        return List.of();
-    }
-
-    private static Pattern pattern(String line) {
-        return Pattern.compile(
-                Arrays.stream(line.strip().split("\\s+"))
-                        .map(word -> VARYING.matcher(word).matches() ? "\\S+" : quoted(word))
-                        .collect(Collectors.joining("\\s+")));
-    }
-
-    private static String quoted(String word) {
-        return Arrays.stream(word.split(ANYTHING, -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(".*"));
-    }
-
-    /** Rewrites the command to use the network's actual ports. */
-    private PageCommand here(PageCommand command) {
-        return StateFiles.read(new NetworkFolder(timenet.stateFolder()).ports(), PortBlock.class)
-                .map(ports -> command.with(ADDRESS, "127.0.0.1:" + ports.base() / 100))
-                .orElse(command);
+        new Tour(timenet).followThrough("./timenet down --data");
     }
 }

@@ -2,13 +2,11 @@ package io.timecoin.timenet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.timenet.ScriptRepository.Result;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,27 +21,23 @@ class TestCommandTest {
             <testcase name="one" classname="a.OneIT"><skipped message="%s"/></testcase>
             """;
 
-    private final Path checkout;
-    private final Path tools;
+    private final ScriptRepository repository;
 
-    TestCommandTest(@TempDir Path folder) {
-        checkout = folder.resolve("a check out");
-        tools = folder.resolve("tools");
+    TestCommandTest(@TempDir Path folder) throws Exception {
+        repository = new ScriptRepository(folder, ".ci/test", ".ci/report", ".ci/allowed-skips");
     }
 
-    private record Result(int code, String output) {}
-
     @BeforeEach
-    void createRepository() throws Exception {
-        Files.createDirectories(checkout.resolve(".ci"));
-        for (String name : List.of(".ci/test", ".ci/report", ".ci/allowed-skips")) {
-            Files.copy(
-                    Path.of("../..", name),
-                    checkout.resolve(name),
-                    StandardCopyOption.COPY_ATTRIBUTES);
-        }
-        write(".gitignore", ".timenet/\ntarget/\n");
-        write(
+    void createModules() throws Exception {
+        repository.write(
+                ".ci/integration-tests",
+                """
+                # MODULE CLASS PATH...
+                app OneIT lib/core/ docs/tour.md
+                app a.TwoIT /core/
+                other *IT other/
+                """);
+        repository.write(
                 "pom.xml",
                 "<module>base</module>\n<module>lib/core</module>\n<module>app</module>\n<module>other</module>\n");
         module("base", "Base", "none");
@@ -51,17 +45,16 @@ class TestCommandTest {
         module("app", "App", "Core");
         module("other", "Other", "Base");
         maven(0);
-        git("init --initial-branch=main");
-        commit();
+        repository.commit();
     }
 
     private void module(String folder, String name, String dependency) throws IOException {
-        write(
+        repository.write(
                 folder + "/pom.xml",
                 "  <artifactId>%s</artifactId>\n      <artifactId>%s</artifactId>\n"
                         .formatted(name, dependency));
-        write(folder + "/src/test/java/a/" + name + "Test.java", "");
-        write(folder + "/src/test/java/a/Helper.java", "");
+        repository.write(folder + "/src/test/java/a/" + name + "Test.java", "");
+        repository.write(folder + "/src/test/java/a/Helper.java", "");
     }
 
     @Test
@@ -71,7 +64,7 @@ class TestCommandTest {
         assertThat(result.code()).isZero();
         assertThat(result.output())
                 .startsWith("mvn -B -ntp -T 1.5C clean verify -o\n")
-                .contains("--all adds");
+                .contains("--slow adds");
     }
 
     @Test
@@ -82,7 +75,7 @@ class TestCommandTest {
 
         assertThat(result.code()).isEqualTo(3);
         assertThat(result.output())
-                .startsWith("mvn -B -ntp -T 1.5C -Pall -Dtests.everything=true clean verify\n")
+                .startsWith("mvn -B -ntp -T 1.5C -Pall,lint -Dbuilds.first=true clean verify\n")
                 .doesNotContain("adds");
     }
 
@@ -107,30 +100,85 @@ class TestCommandTest {
     }
 
     @Test
-    void changedTestsTheModulesThatDifferFromUpstreamAndTheirDependents() throws Exception {
-        git("checkout --track -b work");
-        write("lib/core/src/main/java/A.java", "");
-        commit();
+    void slowKeepsTheBuildAndLintsEverything() throws Exception {
+        assertThat(test("--slow").output())
+                .startsWith("mvn -B -ntp -T 1.5C -Pslow,lint -Dbuilds.first=true verify\n");
+    }
 
-        assertThat(test("--changed").output())
-                .contains(
-                        "-pl lib/core,app -am verify -Dtest=a.CoreTest,a.AppTest ",
-                        "-Dlint.modules=lib/core -DskipITs")
-                .doesNotContain("clean");
+    @Test
+    void changedRunsAllUnitTestsOfWhatDiffersFromUpstreamAndTheQuickOnesOfItsDependents()
+            throws Exception {
+        repository.git("checkout --track -b work");
+        repository.write("lib/core/src/main/java/A.java", "");
+        repository.commit();
+
+        assertThat(mavenRuns(test("--changed")))
+                .noneMatch(run -> run.contains("clean"))
+                .satisfiesExactly(
+                        all ->
+                                assertThat(all)
+                                        .contains(
+                                                "-pl lib/core -am verify -Dtest=a.CoreTest ",
+                                                "-Pall,lint",
+                                                "-Dlint.modules=lib/core -DskipITs"),
+                        quick ->
+                                assertThat(quick)
+                                        .contains(
+                                                "-pl app -am verify -Dtest=a.AppTest ", "-DskipITs")
+                                        .doesNotContain("-P"));
     }
 
     @Test
     void changedCountsNewFilesAndIndirectDependents() throws Exception {
-        write("base/src/main/java/A.java", "");
+        repository.write("base/src/main/java/A.java", "");
 
-        assertThat(test("--changed", "HEAD").output()).contains("-pl base,lib/core,app,other ");
+        assertThat(test("--changed", "HEAD").output())
+                .contains("-pl base ", "-pl lib/core,app,other ");
     }
 
     @Test
-    void aChangeOutsideTheModulesTestsAllOfThem() throws Exception {
-        write("docs/page.md", "");
+    void aFailureOfTheChangedModulesEndsTheRunWithItsExitCode() throws Exception {
+        repository.write("base/src/main/java/A.java", "");
+        maven(3);
 
-        assertThat(test("--changed", "HEAD").output()).contains("-pl base,lib/core,app,other ");
+        Result result = test("--changed", "HEAD");
+
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(mavenRuns(result)).hasSize(1);
+    }
+
+    @Test
+    void aChangeOutsideTheModulesRunsOnlyQuickTests() throws Exception {
+        repository.write("notes.txt", "");
+
+        Result result = test("--changed", "HEAD");
+
+        assertThat(mavenRuns(result))
+                .singleElement()
+                .asString()
+                .contains("-pl base,lib/core,app,other ")
+                .doesNotContain("-P");
+        assertThat(result.output()).doesNotContain("integration tests");
+    }
+
+    @Test
+    void changedNamesTheIntegrationTestsThatCoverTheChange() throws Exception {
+        repository.write("lib/core/src/main/java/A.java", "");
+
+        assertThat(test("--changed", "HEAD").output())
+                .contains("    ./timenet test app -Dtest=none -Dit.test='OneIT,a.TwoIT'\n")
+                .doesNotContain("./timenet test other");
+    }
+
+    @Test
+    void aChangedIntegrationTestIsNamedToo() throws Exception {
+        repository.write("app/src/test/java/a/TwoIT.java", "");
+
+        assertThat(test("--changed", "HEAD").output()).contains("-Dit.test='a.TwoIT'\n");
+    }
+
+    private static List<String> mavenRuns(Result result) {
+        return result.output().lines().filter(line -> line.startsWith("mvn ")).toList();
     }
 
     @Test
@@ -182,6 +230,25 @@ class TestCommandTest {
     }
 
     @Test
+    void aSlowTestIsNamedIfItRanAmongTheQuickOnesAndDoesNotFail() throws Exception {
+        String tests =
+                """
+                <testcase name="long" classname="%1$s" time="12.5"/>
+                <testcase name="short" classname="%1$s" time="4.9"/>
+                """;
+        report("surefire-reports", "a.QuickTest", tests.formatted("a.QuickTest"));
+        report("slow-reports", "a.TaggedTest", tests.formatted("a.TaggedTest"));
+        report("a.OneIT", tests.formatted("a.OneIT"));
+
+        Result result = test();
+
+        assertThat(result.code()).isZero();
+        assertThat(result.output())
+                .endsWith(
+                        "tag them \"slow\":\n12 s  a.QuickTest.long\n6 passed, 0 failed, 0 skipped\n");
+    }
+
+    @Test
     void inCiASkipFailsTheRunUnlessItIsListed() throws Exception {
         report("a.OneIT", SKIPPED.formatted("the previous release is not in this shallow clone"));
         Result listed = test(Map.of("CI", "true"), "--all");
@@ -194,36 +261,22 @@ class TestCommandTest {
                 .contains("Provide what these tests need:\na.TwoIT: no cluster\n");
     }
 
-    /** Writes a report with a future timestamp, as if the next run had written it. */
     private Path report(String testClass, String tests) throws IOException {
+        return report("failsafe-reports", testClass, tests);
+    }
+
+    /** Writes a report with a future timestamp, as if the next run had written it. */
+    private Path report(String folder, String testClass, String tests) throws IOException {
         Path report =
-                write(
-                        "app/target/failsafe-reports/TEST-" + testClass + ".xml",
+                repository.write(
+                        "app/target/%s/TEST-%s.xml".formatted(folder, testClass),
                         "<testsuite version=\"3.0\" name=\"%s\" time=\"72.5\" tests=\"4\">\n%s</testsuite>\n"
                                 .formatted(testClass, tests));
         return Files.setLastModifiedTime(report, FileTime.from(Instant.now().plusSeconds(3_600)));
     }
 
     private void maven(int exitCode) throws IOException {
-        Path maven = Files.createDirectories(tools).resolve("mvn");
-        Files.writeString(maven, "#!/bin/sh\necho \"mvn $*\"\nexit " + exitCode + "\n");
-        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    private Path write(String name, String text) throws IOException {
-        Path file = checkout.resolve(name);
-        Files.createDirectories(file.getParent());
-        return Files.writeString(file, text);
-    }
-
-    private void commit() throws Exception {
-        git("add --all");
-        git("-c user.name=test -c user.email=test@example.com commit --message=change");
-    }
-
-    private void git(String arguments) throws Exception {
-        Result result = run(new ProcessBuilder("sh", "-c", "git " + arguments), Map.of());
-        assertThat(result.code()).as(result.output()).isZero();
+        repository.tool("mvn", "echo \"mvn $*\"; exit " + exitCode);
     }
 
     private Result test(String... arguments) throws Exception {
@@ -231,17 +284,6 @@ class TestCommandTest {
     }
 
     private Result test(Map<String, String> environment, String... arguments) throws Exception {
-        ProcessBuilder script = new ProcessBuilder("sh", checkout.resolve(".ci/test").toString());
-        script.command().addAll(List.of(arguments));
-        return run(script, environment);
-    }
-
-    private Result run(ProcessBuilder builder, Map<String, String> environment) throws Exception {
-        builder.environment().clear();
-        builder.environment().put("PATH", tools + ":" + System.getenv("PATH"));
-        builder.environment().putAll(environment);
-        Process process = builder.directory(checkout.toFile()).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Result(process.waitFor(), output);
+        return repository.run(".ci/test", environment, arguments);
     }
 }

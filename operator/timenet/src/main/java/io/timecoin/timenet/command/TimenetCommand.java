@@ -45,7 +45,7 @@ public final class TimenetCommand {
     /** Set after the subcommands are added, so that they do not inherit it. */
     private static final String[] FOOTER = {
         "",
-        "timenet test [--all | --changed [COMMIT] | MODULE] builds and tests a checkout.",
+        "timenet test [--slow | --all | --changed [COMMIT] | MODULE] builds and tests a checkout.",
         "timenet sim [--seed N] [--scenario S] [--minutes M] [--trace] runs the simulator.",
         "timenet bench runs benchmarks, on this machine or on Kubernetes.",
         "timenet release builds packages, images and Kubernetes manifests.",
