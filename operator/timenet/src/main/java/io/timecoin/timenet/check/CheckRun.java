@@ -8,7 +8,7 @@ import io.timecoin.timenet.check.bed.ImageRequest;
 import io.timecoin.timenet.check.bed.StagedImage;
 import io.timecoin.timenet.check.bed.TestBed;
 import io.timecoin.timenet.check.client.Clients;
-import io.timecoin.timenet.check.client.Ledger;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.platform.Faults;
 import io.timecoin.timenet.platform.NetworkClient;

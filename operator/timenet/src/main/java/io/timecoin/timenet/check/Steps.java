@@ -6,7 +6,7 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.timenet.check.bed.StagedImage;
 import io.timecoin.timenet.check.client.Clients;
-import io.timecoin.timenet.check.client.Ledger;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.platform.Faults;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.timecoin.timenet.check;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.timenet.check.client.Clients;
-import io.timecoin.timenet.check.client.Ledger;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.output.Progress;
 import java.time.Duration;
 import java.util.Optional;

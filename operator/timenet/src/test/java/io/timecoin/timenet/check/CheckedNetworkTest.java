@@ -11,7 +11,7 @@ import io.timecoin.crds.v1alpha1.spec.ImagePullPolicy;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.timenet.check.bed.ImageRequest;
 import io.timecoin.timenet.check.bed.StagedImage;
-import io.timecoin.timenet.check.client.Ledger;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.platform.ManifestLoader;

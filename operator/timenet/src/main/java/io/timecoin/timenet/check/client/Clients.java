@@ -5,6 +5,7 @@ import io.timecoin.api.RpcException;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.load.CoinSupply;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;

@@ -10,6 +10,7 @@ import io.timecoin.api.RpcSocket;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.platform.Faults;
 import java.io.UncheckedIOException;
 import java.time.Clock;

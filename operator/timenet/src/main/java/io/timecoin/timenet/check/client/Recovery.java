@@ -2,6 +2,7 @@ package io.timecoin.timenet.check.client;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.timenet.ledger.Ledger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.operator.platform.MasternodeKey;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.load.LoadCoin;
 import io.timecoin.wallet.OwnedKey;
 import java.util.ArrayDeque;

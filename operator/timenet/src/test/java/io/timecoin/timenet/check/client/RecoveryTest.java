@@ -1,12 +1,13 @@
 package io.timecoin.timenet.check.client;
 
-import static io.timecoin.timenet.check.client.Reports.block;
-import static io.timecoin.timenet.check.client.Reports.coin;
-import static io.timecoin.timenet.check.client.Reports.hash;
+import static io.timecoin.timenet.ledger.Reports.block;
+import static io.timecoin.timenet.ledger.Reports.coin;
+import static io.timecoin.timenet.ledger.Reports.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.timenet.ledger.Ledger;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

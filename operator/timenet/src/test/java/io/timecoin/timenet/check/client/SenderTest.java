@@ -1,12 +1,13 @@
 package io.timecoin.timenet.check.client;
 
-import static io.timecoin.timenet.check.client.Reports.block;
-import static io.timecoin.timenet.check.client.Reports.coin;
-import static io.timecoin.timenet.check.client.Reports.hash;
+import static io.timecoin.timenet.ledger.Reports.block;
+import static io.timecoin.timenet.ledger.Reports.coin;
+import static io.timecoin.timenet.ledger.Reports.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.load.LoadCoin;
 import io.timecoin.wallet.OwnedKey;
 import java.util.Collections;

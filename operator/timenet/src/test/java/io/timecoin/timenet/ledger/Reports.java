@@ -1,4 +1,4 @@
-package io.timecoin.timenet.check.client;
+package io.timecoin.timenet.ledger;
 
 import io.timecoin.api.Results;
 import io.timecoin.node.chain.OutPoint;
@@ -9,18 +9,18 @@ import java.time.Instant;
 import java.util.List;
 
 /** Makes up what nodes report. */
-final class Reports {
+public final class Reports {
     private Reports() {}
 
-    static Hash hash(String of) {
+    public static Hash hash(String of) {
         return Sha256.hash(Bytes.utf8(of));
     }
 
-    static OutPoint coin(int number) {
+    public static OutPoint coin(int number) {
         return new OutPoint(hash("coins"), number);
     }
 
-    static Results.BlockSummary block(long height, Hash... txids) {
+    public static Results.BlockSummary block(long height, Hash... txids) {
         return new Results.BlockSummary(
                 height, hash("block " + height), Instant.ofEpochSecond(height), List.of(txids));
     }

@@ -1,4 +1,4 @@
-package io.timecoin.timenet.check.client;
+package io.timecoin.timenet.ledger;
 
 import io.timecoin.api.Results;
 import io.timecoin.node.chain.OutPoint;
@@ -48,7 +48,7 @@ public final class Ledger {
     private Optional<String> violation = Optional.empty();
 
     /** Records a payment before it is sent. Reports about any other transaction are ignored. */
-    synchronized void sent(Hash txid, OutPoint coin) {
+    public synchronized void sent(Hash txid, OutPoint coin) {
         spends.computeIfAbsent(coin, _ -> new HashSet<>()).add(txid);
         coins.put(txid, coin);
         while (spends.size() > MAX_COINS
@@ -61,7 +61,7 @@ public final class Ledger {
     }
 
     /** Records that a node reported a payment as final. */
-    synchronized void reportedFinal(String node, Hash txid) {
+    public synchronized void reportedFinal(String node, Hash txid) {
         OutPoint coin = coins.get(txid);
         if (coin == null) {
             return;
@@ -78,7 +78,7 @@ public final class Ledger {
     }
 
     /** Records a block of a node's chain, which also reports its payments as final. */
-    synchronized void reportedBlock(String node, Results.BlockSummary block) {
+    public synchronized void reportedBlock(String node, Results.BlockSummary block) {
         if (block.height() > height()) {
             headSlot = block.time();
         }
@@ -118,12 +118,12 @@ public final class Ledger {
     }
 
     /** Returns the spend of a coin that was reported final. */
-    synchronized Optional<Hash> finalSpend(OutPoint coin) {
+    public synchronized Optional<Hash> finalSpend(OutPoint coin) {
         return Optional.ofNullable(winners.get(coin)).map(Told::hash);
     }
 
     /** Whether a block spends the coin. */
-    synchronized boolean isSpentInBlock(OutPoint coin) {
+    public synchronized boolean isSpentInBlock(OutPoint coin) {
         return finalSpend(coin).filter(txid -> !unconfirmed.contains(txid)).isPresent();
     }
 

@@ -1,8 +1,8 @@
-package io.timecoin.timenet.check.client;
+package io.timecoin.timenet.ledger;
 
-import static io.timecoin.timenet.check.client.Reports.block;
-import static io.timecoin.timenet.check.client.Reports.coin;
-import static io.timecoin.timenet.check.client.Reports.hash;
+import static io.timecoin.timenet.ledger.Reports.block;
+import static io.timecoin.timenet.ledger.Reports.coin;
+import static io.timecoin.timenet.ledger.Reports.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.api.Results;

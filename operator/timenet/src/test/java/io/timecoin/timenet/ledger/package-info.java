@@ -1,0 +1,4 @@
+@NullMarked
+package io.timecoin.timenet.ledger;
+
+import org.jspecify.annotations.NullMarked;
