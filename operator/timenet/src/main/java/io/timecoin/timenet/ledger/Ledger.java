@@ -4,6 +4,7 @@ import io.timecoin.api.Results;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,18 +23,34 @@ import java.util.TreeMap;
  * height. It has no clock and does no I/O. Thread-safe.
  */
 public final class Ledger {
-    /** Coins whose spends are remembered: an hour of payments, in about 10 MB. */
+    /** Coins whose spends are remembered by default: an hour of a check's payments, in under 10 MB. */
     static final int MAX_COINS = 20_000;
 
     /** Heights whose hashes are remembered. A hash covers all blocks below it, so older ones add nothing. */
     static final int MAX_HEIGHTS = 1_000;
 
+    /** What the reports so far say about a payment. */
+    public enum Fate {
+        /** No spend of its coin is final, or the ledger does not know the payment. */
+        OPEN,
+        /** It is final, and in no block yet. */
+        FINAL,
+        /** It is in a block. */
+        CONFIRMED,
+        /** Another spend of its coin was final first. */
+        OUTDONE
+    }
+
     private record Told(Hash hash, String node) {}
 
-    /** The spends that clients sent, oldest coin first. */
-    private final SequencedMap<OutPoint, Set<Hash>> spends = new LinkedHashMap<>();
+    private record Sent(Hash txid, OutPoint coin) {}
 
-    private final Map<Hash, OutPoint> coins = new HashMap<>();
+    private final int maxCoins;
+
+    /** The spends that clients sent, oldest coin first. */
+    private final SequencedMap<OutPoint, List<Hash>> spends = new LinkedHashMap<>();
+
+    private final Map<Hash, Sent> payments = new HashMap<>();
 
     /** For each coin, the spend that was first reported final, or found in a block. */
     private final Map<OutPoint, Told> winners = new HashMap<>();
@@ -42,35 +59,49 @@ public final class Ledger {
     private final Map<OutPoint, Instant> slots = new HashMap<>();
 
     private final Set<Hash> unconfirmed = new LinkedHashSet<>();
+    private final Set<OutPoint> doubleSpent = new HashSet<>();
     private final NavigableMap<Long, Told> chain = new TreeMap<>();
     private Instant headSlot = Instant.EPOCH;
     private long finalized;
     private Optional<String> violation = Optional.empty();
 
+    public Ledger() {
+        this(MAX_COINS);
+    }
+
+    /** Creates a ledger that forgets a coin only after {@code maxCoins} newer ones were spent. */
+    public Ledger(int maxCoins) {
+        this.maxCoins = maxCoins;
+    }
+
     /** Records a payment before it is sent. Reports about any other transaction are ignored. */
     public synchronized void sent(Hash txid, OutPoint coin) {
-        spends.computeIfAbsent(coin, _ -> new HashSet<>()).add(txid);
-        coins.put(txid, coin);
-        while (spends.size() > MAX_COINS
+        spends.computeIfAbsent(coin, _ -> new ArrayList<>(1)).add(txid);
+        payments.put(txid, new Sent(txid, coin));
+        while (spends.size() > maxCoins
                 && Collections.disjoint(spends.firstEntry().getValue(), unconfirmed)) {
-            Map.Entry<OutPoint, Set<Hash>> oldest = spends.pollFirstEntry();
+            Map.Entry<OutPoint, List<Hash>> oldest = spends.pollFirstEntry();
             winners.remove(oldest.getKey());
             slots.remove(oldest.getKey());
-            oldest.getValue().forEach(coins::remove);
+            oldest.getValue().forEach(payments::remove);
         }
     }
 
     /** Records that a node reported a payment as final. */
     public synchronized void reportedFinal(String node, Hash txid) {
-        OutPoint coin = coins.get(txid);
-        if (coin == null) {
+        Sent sent = payments.get(txid);
+        if (sent == null) {
             return;
         }
-        Told first = winners.putIfAbsent(coin, new Told(txid, node));
+        OutPoint coin = sent.coin();
+        // Keeps the sender's instance of the ID: a second one for each payment of a load would fill
+        // the heap sooner.
+        Told first = winners.putIfAbsent(coin, new Told(sent.txid(), node));
         if (first == null) {
             finalized++;
-            unconfirmed.add(txid);
+            unconfirmed.add(sent.txid());
         } else if (!first.hash().equals(txid)) {
+            doubleSpent.add(coin);
             violate(
                     "two spends of the coin %s were both reported final: %s by %s, then %s by %s"
                             .formatted(coin, first.hash(), first.node(), txid, node));
@@ -99,7 +130,8 @@ public final class Ledger {
         for (Hash txid : block.txids()) {
             reportedFinal(node, txid);
             unconfirmed.remove(txid);
-            Optional.ofNullable(coins.get(txid)).ifPresent(coin -> slots.put(coin, block.time()));
+            Optional.ofNullable(payments.get(txid))
+                    .ifPresent(sent -> slots.put(sent.coin(), block.time()));
         }
     }
 
@@ -110,6 +142,23 @@ public final class Ledger {
     /** Returns the first contradiction. No later report takes it back. */
     public synchronized Optional<String> violation() {
         return violation;
+    }
+
+    /** Counts the coins of which two spends were reported final. */
+    public synchronized int doubleSpent() {
+        return doubleSpent.size();
+    }
+
+    public synchronized Fate fate(Hash txid) {
+        Sent sent = payments.get(txid);
+        Told winner = sent == null ? null : winners.get(sent.coin());
+        if (winner == null) {
+            return Fate.OPEN;
+        }
+        if (!winner.hash().equals(txid)) {
+            return Fate.OUTDONE;
+        }
+        return unconfirmed.contains(txid) ? Fate.FINAL : Fate.CONFIRMED;
     }
 
     /** Returns the payments that were reported final and are in no block yet, oldest first. */

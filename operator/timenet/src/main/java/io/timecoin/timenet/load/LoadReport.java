@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.timecoin.cli.Table;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of a load test. Latency is in milliseconds, from submission to the client's finality notification.
@@ -15,6 +16,8 @@ import java.util.Map;
  * @param lost accepted payments that are not final, or not in a block, after the grace period
  * @param doubleSpends the number of conflicting pairs sent
  * @param doubleSpent pairs in which both payments became final; must be 0
+ * @param violations the first contradiction between the reports of nodes, such as two blocks at one height, and
+ *     whether no node served its blocks at the end; must be empty
  */
 public record LoadReport(
         @JsonProperty int nodes,
@@ -34,15 +37,19 @@ public record LoadReport(
         @JsonProperty double p90Millis,
         @JsonProperty double p99Millis,
         @JsonProperty double maxMillis,
-        @JsonProperty int connectionsLost) {
-    /** Whether payments were finalized, with none lost and no double spend. */
+        @JsonProperty int connectionsLost,
+        @JsonProperty List<String> violations) {
+    /** Whether payments were finalized, with none lost and no violation, such as a successful double spend. */
     public boolean isGood() {
-        return lost == 0 && doubleSpent == 0 && finalized > 0;
+        return lost == 0 && violations.isEmpty() && finalized > 0;
     }
 
-    /** Returns the report as a text table. */
+    /** Returns the report as a text table, followed by the violations. */
     public List<String> lines() {
-        return new Table(List.of("LOAD", ""), rows()).lines();
+        return Stream.concat(
+                        new Table(List.of("LOAD", ""), rows()).lines().stream(),
+                        violations.stream().map(violation -> "violation: " + violation))
+                .toList();
     }
 
     private List<List<String>> rows() {

@@ -9,12 +9,12 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.WalletException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -52,14 +52,14 @@ public final class LoadRun implements AutoCloseable {
     private final Funds funds;
     private final Terminal terminal;
     private final List<NodeLink> links = new ArrayList<>();
-    private final SentSpends spends = new SentSpends();
+    private final Ledger ledger;
+    private final SentSpends spends;
     private final SpendCounts counts = new SpendCounts();
     private final LinkedBlockingQueue<LoadCoin> ready = new LinkedBlockingQueue<>();
     private List<OwnedKey> owners = List.of();
     private Hash chainId = Hash.ZERO;
     private NetworkType network = NetworkType.TESTNET;
     private Duration blockInterval = Duration.ZERO;
-    private int pairs;
     private volatile boolean stopRequested;
 
     /** Creates a load test that spends {@code funds} through its nodes. */
@@ -68,6 +68,10 @@ public final class LoadRun implements AutoCloseable {
         this.nodes = List.copyOf(funds.access());
         this.funds = funds;
         this.terminal = terminal;
+        // The ledger must forget no coin of the run: blocks are read only after the last payment.
+        this.ledger = new Ledger(plan.spends());
+        this.spends =
+                new SentSpends(ledger, nodes.stream().map(node -> node.get().toString()).toList());
         for (int i = 0; i < nodes.size(); i++) {
             int index = i;
             links.add(new NodeLink(nodes.get(i), txid -> onFinalized(txid, index)));
@@ -77,7 +81,8 @@ public final class LoadRun implements AutoCloseable {
     /** Runs the plan, and returns when all payments are in blocks or the grace period ends. */
     public LoadReport run() throws RpcException, WalletException, InterruptedException {
         try (RpcClient first = new RpcClient(nodes.getFirst().get())) {
-            Confirmations confirmations = new Confirmations(first.call(Calls.blockCount()));
+            LoadAudit audit =
+                    new LoadAudit(nodes, ledger, first.call(Calls.blockCount()), terminal);
             prepare(first);
             for (NodeLink link : links) {
                 link.open();
@@ -86,8 +91,12 @@ public final class LoadRun implements AutoCloseable {
                     "paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
             long start = System.nanoTime();
             submitAll(start);
-            int missing = awaitAll(confirmations);
-            return report(start, missing);
+            SentSpends.Totals totals = awaitAll(audit);
+            return audit.conclude(
+                    totals,
+                    counts,
+                    start,
+                    links.stream().mapToInt(NodeLink::lostConnections).sum());
         }
     }
 
@@ -146,7 +155,7 @@ public final class LoadRun implements AutoCloseable {
             send(sent, links.get(node));
             return;
         }
-        pairs++;
+        counts.pairSent();
         int other = (node + 1) % nodes.size();
         SentSpend rival = spend(coin, number + 1, other);
         spends.start(sent.withConflict(rival.txid()));
@@ -251,58 +260,23 @@ public final class LoadRun implements AutoCloseable {
         return spends.missing(System.nanoTime() - FROZEN_NANOS);
     }
 
-    /** Waits up to the grace period, and returns how many final payments are not in a block. */
-    private int awaitAll(Confirmations confirmations) throws InterruptedException {
+    /** Waits up to the grace period for every payment to be final and in a block. */
+    private SentSpends.Totals awaitAll(LoadAudit audit) throws InterruptedException {
         long end = System.nanoTime() + plan.grace().plus(blockInterval).toNanos();
-        int missing = Integer.MAX_VALUE;
-        while ((!missing().isEmpty() || missing > 0) && System.nanoTime() - end < 0) {
+        SentSpends.Totals totals;
+        boolean isWaiting;
+        do {
             Thread.sleep(TimeUnit.NANOSECONDS.toMillis(POLL_NANOS));
             resendOverdue();
-            missing = countUnconfirmed(confirmations);
-        }
+            isWaiting = !audit.readNewBlocks() || !missing().isEmpty();
+            // Counted last, so that a payment that has just become final is awaited in a block.
+            totals = spends.totals();
+        } while ((isWaiting || totals.lost() > 0) && System.nanoTime() - end < 0);
         for (SentSpend sent : missing()) {
             terminal.printErr(
                     "not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
         }
-        return missing;
-    }
-
-    private int countUnconfirmed(Confirmations confirmations) throws InterruptedException {
-        for (Supplier<NodeAccess> node : nodes) {
-            try (RpcClient client = new RpcClient(node.get())) {
-                confirmations.scanNewBlocks(client);
-                return confirmations.missing(spends.finalized());
-            } catch (RpcException e) {
-                terminal.printErr(String.valueOf(e.getMessage()));
-            }
-        }
-        return Integer.MAX_VALUE;
-    }
-
-    private LoadReport report(long start, int missing) {
-        double seconds =
-                (double) Math.max(1, counts.lastFinalNanos() - start) / (double) NANOS_PER_SECOND;
-        SentSpends.Totals account = spends.totals();
-        int landed = account.finalized();
-        return new LoadReport(
-                nodes.size(),
-                counts.submittedCount(),
-                account.accepted(),
-                Map.copyOf(counts.refusals()),
-                counts.finalCount(),
-                Math.max(0, landed - missing),
-                account.outdone(),
-                account.frozen(),
-                account.lost() + Math.min(landed, missing),
-                pairs,
-                spends.doubleSpent(),
-                seconds,
-                (double) counts.finalCount() / seconds,
-                counts.percentile(50),
-                counts.percentile(90),
-                counts.percentile(99),
-                counts.percentile(100),
-                links.stream().mapToInt(NodeLink::lostConnections).sum());
+        return totals;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.timecoin.timenet.load;
 
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.ledger.Ledger;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,19 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Tracks each payment of a load test from submission to finality. Thread-safe. */
+/** Tracks each payment of a load test from submission to finality, and enters both in the ledger. Thread-safe. */
 final class SentSpends {
+    private final Ledger ledger;
+    private final List<String> nodeNames;
     private final Map<Hash, SentSpend> pending = new LinkedHashMap<>();
 
     /** Payments that a node accepted, or that are final. */
     private final Set<Hash> accepted = new HashSet<>();
-
-    private final Set<Hash> finalized = new HashSet<>();
-
-    /** Payments whose conflicting payment is final; these must never become final. */
-    private final Set<Hash> beaten = new HashSet<>();
 
     /** Payments reported final only by nodes other than the one that received them. */
     private final Set<Hash> finalElsewhere = new HashSet<>();
@@ -28,18 +25,23 @@ final class SentSpends {
     /** The start of each pending payment's resend timer, which may be in the future. */
     private final Map<Hash, Long> timerStarts = new HashMap<>();
 
-    private int doubleSpent;
-
     /**
-     * The outcomes of the accepted payments; each is counted once.
+     * The outcomes of the accepted payments: each is confirmed, outdone, frozen or lost.
      *
+     * @param finalized final, whether or not in a block
      * @param outdone lost to the conflicting payment
      * @param frozen neither half of the double spend is final, so the coin is unspendable
-     * @param lost not final, and not part of a double spend
+     * @param lost final and in no block, or not final and not part of a double spend
      */
-    record Totals(int accepted, int finalized, int outdone, int frozen, int lost) {}
+    record Totals(int accepted, int finalized, int confirmed, int outdone, int frozen, int lost) {}
+
+    SentSpends(Ledger ledger, List<String> nodeNames) {
+        this.ledger = ledger;
+        this.nodeNames = List.copyOf(nodeNames);
+    }
 
     synchronized void start(SentSpend sent) {
+        ledger.sent(sent.txid(), sent.transaction().spends().getFirst());
         pending.put(sent.txid(), sent);
     }
 
@@ -57,9 +59,7 @@ final class SentSpends {
 
     /** Records a finality notification. Returns empty if the payment is not pending or awaits another node's. */
     synchronized Optional<SentSpend> markFinal(Hash txid, int node) {
-        if (beaten.contains(txid)) {
-            doubleSpent++;
-        }
+        ledger.reportedFinal(nodeNames.get(node), txid);
         SentSpend sent = pending.get(txid);
         if (sent == null) {
             return Optional.empty();
@@ -70,15 +70,9 @@ final class SentSpends {
         }
         pending.remove(txid);
         finalElsewhere.remove(txid);
-        finalized.add(txid);
-        accepted.add(txid);
-        sent.conflict().ifPresent(this::rejectConflict);
+        accepted.add(sent.txid());
+        sent.conflict().ifPresent(pending::remove);
         return Optional.of(sent);
-    }
-
-    private void rejectConflict(Hash rival) {
-        pending.remove(rival);
-        beaten.add(rival);
     }
 
     /** Whether another node reported it final; its own node's notification may have been lost in a disconnect. */
@@ -120,29 +114,24 @@ final class SentSpends {
     }
 
     synchronized Totals totals() {
+        // A final payment is owed a block even if the node that received it refused it.
+        accepted.addAll(ledger.unconfirmed());
+        int unconfirmed = 0;
+        int confirmed = 0;
         int outdone = 0;
         int frozen = 0;
         for (Hash txid : accepted) {
-            if (beaten.contains(txid) && !finalized.contains(txid)) {
-                outdone++;
-            } else if (hasConflict(pending.get(txid))) {
-                frozen++;
+            SentSpend waiting = pending.get(txid);
+            switch (ledger.fate(txid)) {
+                case OPEN -> frozen += waiting != null && waiting.conflict().isPresent() ? 1 : 0;
+                case FINAL -> unconfirmed++;
+                // A block is not enough: a wallet needs a node to report that its payment is final.
+                case CONFIRMED -> confirmed += waiting == null ? 1 : 0;
+                case OUTDONE -> outdone++;
             }
         }
-        int lost = accepted.size() - finalized.size() - outdone - frozen;
-        return new Totals(accepted.size(), finalized.size(), outdone, frozen, lost);
-    }
-
-    private static boolean hasConflict(@Nullable SentSpend sent) {
-        return sent != null && sent.conflict().isPresent();
-    }
-
-    /** Returns the IDs of all final payments. */
-    synchronized Set<Hash> finalized() {
-        return Set.copyOf(finalized);
-    }
-
-    synchronized int doubleSpent() {
-        return doubleSpent;
+        int lost = accepted.size() - confirmed - outdone - frozen;
+        return new Totals(
+                accepted.size(), unconfirmed + confirmed, confirmed, outdone, frozen, lost);
     }
 }

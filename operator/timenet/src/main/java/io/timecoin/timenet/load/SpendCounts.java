@@ -15,10 +15,15 @@ final class SpendCounts {
     private final Histogram latency = new Histogram(MAX_MICROS, DIGITS);
     private final Map<String, Integer> refusals = new TreeMap<>();
     private int submitted;
+    private int pairs;
     private long lastFinalNanos;
 
     synchronized void submitted() {
         submitted++;
+    }
+
+    synchronized void pairSent() {
+        pairs++;
     }
 
     synchronized void refused(String reason) {
@@ -34,8 +39,8 @@ final class SpendCounts {
         return submitted;
     }
 
-    synchronized long finalCount() {
-        return latency.getTotalCount();
+    synchronized int pairCount() {
+        return pairs;
     }
 
     synchronized long lastFinalNanos() {

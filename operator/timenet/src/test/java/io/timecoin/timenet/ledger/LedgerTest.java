@@ -74,6 +74,30 @@ class LedgerTest {
     }
 
     @Test
+    void aPaymentsFateFollowsTheFirstFinalSpendOfItsCoin() {
+        assertThat(ledger.fate(PAYMENT)).isEqualTo(Ledger.Fate.OPEN);
+
+        ledger.reportedFinal("gold-0", PAYMENT);
+        assertThat(ledger.fate(PAYMENT)).isEqualTo(Ledger.Fate.FINAL);
+        assertThat(ledger.fate(RIVAL)).isEqualTo(Ledger.Fate.OUTDONE);
+
+        ledger.reportedBlock("gold-0", block(1, PAYMENT));
+        assertThat(ledger.fate(PAYMENT)).isEqualTo(Ledger.Fate.CONFIRMED);
+    }
+
+    @Test
+    void aLargerLedgerRemembersMoreCoins() {
+        Ledger large = new Ledger(Ledger.MAX_COINS + 1);
+        large.sent(PAYMENT, coin(0));
+        IntStream.rangeClosed(1, Ledger.MAX_COINS)
+                .forEach(number -> large.sent(hash("other " + number), coin(number)));
+
+        large.reportedFinal("gold-0", PAYMENT);
+
+        assertThat(large.unconfirmed()).containsExactly(PAYMENT);
+    }
+
+    @Test
     void aRivalInABlockIsAViolationWithoutANotice() {
         ledger.reportedFinal("gold-0", PAYMENT);
         ledger.reportedBlock("free-0", block(1, RIVAL));

@@ -1,5 +1,6 @@
 package io.timecoin.timenet.load;
 
+import static io.timecoin.timenet.ledger.Reports.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.NetworkType;
@@ -8,17 +9,18 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.wallet.OwnedKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SentSpendsTest {
     private static final OwnedKey OWNER = OwnedKey.of(Bytes.fromHex("01".repeat(32)));
 
-    private final SentSpends spends = new SentSpends();
+    private final Ledger ledger = new Ledger();
+    private final SentSpends spends = new SentSpends(ledger, List.of("gold-0", "free-0"));
 
     @Test
     void spendIsMissingUntilItsNodeTellsThatItIsFinal() {
@@ -32,7 +34,7 @@ class SentSpendsTest {
         assertThat(spends.markFinal(sent.txid(), 0)).isEmpty();
         assertThat(spends.missing(0)).isEmpty();
         assertThat(spends.isFinalElsewhere(sent.txid())).isFalse();
-        assertThat(spends.finalized()).containsExactly(sent.txid());
+        assertThat(ledger.unconfirmed()).containsExactly(sent.txid());
     }
 
     @Test
@@ -55,15 +57,19 @@ class SentSpendsTest {
 
         assertThat(spends.missing(10)).isEmpty();
         assertThat(spends.markFinal(one.txid(), 0)).isPresent();
-        assertThat(spends.doubleSpent()).isZero();
+        assertThat(ledger.doubleSpent()).isZero();
     }
 
     @Test
     void everySpendThatWasAcceptedIsAccountedFor() {
         List<SentSpend> all =
-                IntStream.range(0, 6)
-                        .mapToObj(number -> sent(number, 0, Optional.empty()))
-                        .toList();
+                List.of(
+                        spend(0, 0),
+                        spend(1, 0),
+                        spend(2, 2),
+                        spend(3, 2),
+                        spend(4, 4),
+                        spend(5, 5));
         start(all.get(0), all.get(1));
         start(all.get(2), all.get(3));
         spends.start(all.get(4));
@@ -73,8 +79,9 @@ class SentSpendsTest {
         spends.markFinal(all.get(0).txid(), 0);
         spends.markFinal(all.get(4).txid(), 0);
         spends.discard(all.get(5).txid());
+        ledger.reportedBlock("gold-0", block(1, all.get(0).txid(), all.get(4).txid()));
 
-        assertThat(spends.totals()).isEqualTo(new SentSpends.Totals(6, 2, 1, 2, 1));
+        assertThat(spends.totals()).isEqualTo(new SentSpends.Totals(6, 2, 2, 1, 2, 1));
     }
 
     @Test
@@ -100,7 +107,7 @@ class SentSpendsTest {
         spends.markFinal(one.txid(), 0);
         spends.markFinal(other.txid(), 1);
 
-        assertThat(spends.doubleSpent()).isEqualTo(1);
+        assertThat(ledger.doubleSpent()).isEqualTo(1);
     }
 
     @Test
@@ -118,8 +125,17 @@ class SentSpendsTest {
                 .isEqualTo(1_200);
     }
 
+    /** Returns a payment of the given coin to node 0. */
+    static SentSpend spend(int number, int coin) {
+        return sent(number, new OutPoint(Hash.ZERO, coin), 0, Optional.empty());
+    }
+
+    /** All of these spend one coin. */
     private static SentSpend sent(int number, int node, Optional<Hash> rival) {
-        OutPoint coin = new OutPoint(Hash.ZERO, number);
+        return sent(number, new OutPoint(Hash.ZERO, 0), node, rival);
+    }
+
+    private static SentSpend sent(int number, OutPoint coin, int node, Optional<Hash> rival) {
         Transaction transaction =
                 new Transaction(
                         1, List.of(new TxInput(coin, Bytes.EMPTY, 0)), List.of(), 0, number);

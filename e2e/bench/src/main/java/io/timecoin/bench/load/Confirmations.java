@@ -1,4 +1,4 @@
-package io.timecoin.timenet.load;
+package io.timecoin.bench.load;
 
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
