@@ -27,16 +27,6 @@ final class ControlPlane implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    private static final String KUBECONFIG =
-            """
-            apiVersion: v1
-            kind: Config
-            current-context: test
-            clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: "%s"}}]
-            users: [{name: admin, user: {token: "%s"}}]
-            contexts: [{name: test, context: {cluster: test, user: admin}}]
-            """;
-
     private final Path programs;
     private final Path folder;
     private final String token = UUID.randomUUID().toString();
@@ -115,8 +105,10 @@ final class ControlPlane implements AutoCloseable {
 
     private static String privateKey() {
         try {
-            byte[] key =
-                    KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate().getEncoded();
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            // The default size takes seconds without the optimizing compiler.
+            generator.initialize(2048);
+            byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
             return "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
                     .formatted(Base64.getMimeEncoder().encodeToString(key));
         } catch (GeneralSecurityException e) {
@@ -162,7 +154,15 @@ final class ControlPlane implements AutoCloseable {
 
     /** The admin's kubeconfig, as YAML. */
     String kubeconfig() {
-        return KUBECONFIG.formatted(port, folder.resolve("apiserver.crt"), token);
+        return """
+        apiVersion: v1
+        kind: Config
+        current-context: test
+        clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: "%s"}}]
+        users: [{name: admin, user: {token: "%s"}}]
+        contexts: [{name: test, context: {cluster: test, user: admin}}]
+        """
+                .formatted(port, folder.resolve("apiserver.crt"), token);
     }
 
     /** A directory for temporary files, which is deleted on close. */

@@ -23,7 +23,7 @@ class ControlPlaneTest {
         script("etcd", "echo $$ >'%s'; exec sleep 600".formatted(pid));
         script(
                 "kube-apiserver",
-                "until [ -s '%s' ]; do :; done; echo unknown flag; exit 1".formatted(pid));
+                "until [ -s '%s' ]; do sleep 0.1; done; echo unknown flag; exit 1".formatted(pid));
         script("kubectl", "echo connection refused");
 
         assertThatThrownBy(() -> new ControlPlane(programs))
