@@ -22,8 +22,8 @@
     <module>operator/rollout</module>
     <module>operator/platform</module>
     <module>operator/console</module>
-    <module>operator/controller</module>
     <module>operator/timenet</module>
+    <module>operator/controller</module>
     <module>operator/testcontainers</module>
     <module>e2e/simulator</module>
     <module>e2e/bench</module>

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code timenet check} passes this build as local processes. */
-@Order(2)
+@Order(6)
 class CheckIT {
     private final Timenet timenet;
 

@@ -36,7 +36,12 @@ class ScenarioTest {
                     Scenario.BLOCK_ON_SLOW_LINKS,
                     Scenario.LONG_CHAIN,
                     Scenario.SEVEN_SHRINK_TO_FOUR,
-                    Scenario.ROLLOUT);
+                    Scenario.STAGGERED_WAKING,
+                    Scenario.ROLLOUT,
+                    Scenario.STOPPAGE_IS_REPORTED,
+                    Scenario.SLOWDOWN_ENDS,
+                    Scenario.CROWDED_START,
+                    Scenario.WORK_GROWS_WITH_THE_VOTERS);
 
     static Stream<Scenario> quick() {
         return Stream.of(Scenario.values())

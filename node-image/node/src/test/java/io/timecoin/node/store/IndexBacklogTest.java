@@ -21,11 +21,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries cannot observe that the latest block is indexed after its commit. Housekeeping is off, so nothing else indexes it. */
+@Tag("slow")
 class IndexBacklogTest {
     private static final int PAYMENTS = 2 * IndexBacklog.MIN_TRANSACTIONS;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit that was prepared stores the same rows as one that was not, whatever is written in between. */
+@Tag("slow")
 class PreparedCommitTest {
     private static final int PAYMENTS = 150;
 
@@ -73,7 +74,6 @@ class PreparedCommitTest {
     }
 
     @Test
-    @Tag("slow")
     void theJournalEvictsTheBlocksPaymentsInBetween() throws IOException {
         migrate();
         finalizePayments(paid);
@@ -129,7 +129,6 @@ class PreparedCommitTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("slow")
     void anotherBlockOfTheSameHeightReplacesThePreparedOne(boolean isPreparedLate)
             throws IOException {
         migrate();

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The operator is killed between any two steps, its writes are lost or conflict with another leader's, and masternodes fail. In every
  * order, no restart breaks the quorum, every good rollout completes and every bad one is rolled back.
  */
+@Tag("slow")
 class InterruptedRolloutTest {
     private static final Duration PATIENCE = Duration.ofHours(2);
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 16);
