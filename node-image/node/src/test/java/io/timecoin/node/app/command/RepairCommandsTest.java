@@ -68,16 +68,17 @@ class RepairCommandsTest {
         start(nodes.subList(0, 2));
         repaired.await(
                 "it has caught up with the voter that was down",
-                () ->
-                        status(repaired)
-                                .readiness()
-                                .reason()
-                                .contains("before a resync, restore or import"));
-        assertThat(status(repaired).payments().reason()).isEqualTo(NodeStatus.Payments.ABSTAINS);
+                () -> abstainsAfterARepair(status(repaired)));
 
         start(nodes.subList(2, 3));
         repaired.await("it approves", () -> status(repaired).payments().approves());
         assertThat(repaired.height()).isGreaterThanOrEqualTo(oldHead);
+    }
+
+    /** While the node syncs, its payments give that reason instead. */
+    private static boolean abstainsAfterARepair(NodeStatus status) {
+        return status.readiness().reason().contains("before a resync, restore or import")
+                && NodeStatus.Payments.ABSTAINS.equals(status.payments().reason());
     }
 
     @Test
