@@ -162,6 +162,16 @@ class TestCommandTest {
     }
 
     @Test
+    void aModuleWithoutTestsDoesNotHideTheTestsOfLaterOnes() throws Exception {
+        repository.git("rm -r app/src");
+        repository.commit();
+        repository.write("notes.txt", "");
+
+        assertThat(test("--changed", "HEAD").output())
+                .contains("-Dtest=a.BaseTest,a.CoreTest,a.OtherTest ");
+    }
+
+    @Test
     void changedNamesTheIntegrationTestsThatCoverTheChange() throws Exception {
         repository.write("lib/core/src/main/java/A.java", "");
 
