@@ -122,6 +122,15 @@ public record CheckReport(
                                     payments.sent(),
                                     payments.finalized(),
                                     payments.doubleSpends()));
+            lines.add(
+                    "several inputs: %d payments final, %d double spends that share only some, %d of them decided"
+                            .formatted(
+                                    payments.multiInputFinalized(),
+                                    payments.partialDoubleSpends(),
+                                    payments.partialDecided()));
+            lines.add(
+                    "late rivals: %d sent, %d refusals by nodes"
+                            .formatted(payments.lateRivals(), payments.lateRefusals()));
         }
         if (seed != null) {
             lines.add("--seed %d repeats the steps of the soak".formatted(seed));

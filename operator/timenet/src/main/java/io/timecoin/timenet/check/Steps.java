@@ -237,7 +237,7 @@ final class Steps {
                 "height %d, %d payments final".formatted(ledger.height(), ledger.finalized()));
     }
 
-    /** Double spends freeze coins, and without payments the next step would prove little. Only a ready node takes the funds. */
+    /** Rivals freeze coins, and without payments the next step would prove little. Only a ready node takes the funds. */
     private void fund() throws RpcException, WalletException, InterruptedException {
         if (clients.lackingCoins() > 0) {
             network.awaitSpec();

@@ -4,7 +4,6 @@ import io.timecoin.api.Results;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,13 +16,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Records what nodes told their clients, and finds the contradictions: two final spends of one coin, and two blocks at one
  * height. It has no clock and does no I/O. Thread-safe.
  */
 public final class Ledger {
-    /** Coins whose spends are remembered by default: an hour of a check's payments, in under 10 MB. */
+    /** Coins whose spends are remembered by default: over half an hour of a check's payments, in under 10 MB. */
     static final int MAX_COINS = 20_000;
 
     /** Heights whose hashes are remembered. A hash covers all blocks below it, so older ones add nothing. */
@@ -31,23 +31,23 @@ public final class Ledger {
 
     /** What the reports so far say about a payment. */
     public enum Fate {
-        /** No spend of its coin is final, or the ledger does not know the payment. */
+        /** No spend of its coins is final, or the ledger does not know the payment. */
         OPEN,
         /** It is final, and in no block yet. */
         FINAL,
         /** It is in a block. */
         CONFIRMED,
-        /** Another spend of its coin was final first. */
+        /** Another spend of one of its coins was final first. */
         OUTDONE
     }
 
     private record Told(Hash hash, String node) {}
 
-    private record Sent(Hash txid, OutPoint coin) {}
+    private record Sent(Hash txid, List<OutPoint> coins) {}
 
     private final int maxCoins;
 
-    /** The spends that clients sent, oldest coin first. */
+    /** The spends that clients sent, oldest coin first. The lists are immutable, which halves the size of one with one spend. */
     private final SequencedMap<OutPoint, List<Hash>> spends = new LinkedHashMap<>();
 
     private final Map<Hash, Sent> payments = new HashMap<>();
@@ -74,10 +74,15 @@ public final class Ledger {
         this.maxCoins = maxCoins;
     }
 
-    /** Records a payment before it is sent. Reports about any other transaction are ignored. */
-    public synchronized void sent(Hash txid, OutPoint coin) {
-        spends.computeIfAbsent(coin, _ -> new ArrayList<>(1)).add(txid);
-        payments.put(txid, new Sent(txid, coin));
+    /** Records a payment with all its inputs before it is sent. Reports about any other transaction are ignored. */
+    public synchronized void sent(Hash txid, List<OutPoint> coins) {
+        for (OutPoint coin : coins) {
+            spends.merge(
+                    coin,
+                    List.of(txid),
+                    (earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
+        }
+        payments.put(txid, new Sent(txid, List.copyOf(coins)));
         while (spends.size() > maxCoins
                 && Collections.disjoint(spends.firstEntry().getValue(), unconfirmed)) {
             Map.Entry<OutPoint, List<Hash>> oldest = spends.pollFirstEntry();
@@ -93,18 +98,24 @@ public final class Ledger {
         if (sent == null) {
             return;
         }
-        OutPoint coin = sent.coin();
-        // Keeps the sender's instance of the ID: a second one for each payment of a load would fill
-        // the heap sooner.
-        Told first = winners.putIfAbsent(coin, new Told(sent.txid(), node));
-        if (first == null) {
+        boolean isNew = true;
+        for (OutPoint coin : sent.coins()) {
+            Told first = winners.get(coin);
+            isNew &= first == null;
+            if (first != null && !first.hash().equals(txid)) {
+                doubleSpent.add(coin);
+                violate(
+                        "two spends of the coin %s were both reported final: %s by %s, then %s by %s"
+                                .formatted(coin, first.hash(), first.node(), txid, node));
+            }
+        }
+        if (isNew) {
+            // Keeps the sender's instance of the ID: a second one for each payment of a load would
+            // fill the heap sooner.
+            Told told = new Told(sent.txid(), node);
+            sent.coins().forEach(coin -> winners.put(coin, told));
             finalized++;
             unconfirmed.add(sent.txid());
-        } else if (!first.hash().equals(txid)) {
-            doubleSpent.add(coin);
-            violate(
-                    "two spends of the coin %s were both reported final: %s by %s, then %s by %s"
-                            .formatted(coin, first.hash(), first.node(), txid, node));
         }
     }
 
@@ -130,9 +141,13 @@ public final class Ledger {
         for (Hash txid : block.txids()) {
             reportedFinal(node, txid);
             unconfirmed.remove(txid);
-            Optional.ofNullable(payments.get(txid))
-                    .ifPresent(sent -> slots.put(sent.coin(), block.time()));
+            coinsOf(txid).forEach(coin -> slots.put(coin, block.time()));
         }
+    }
+
+    private List<OutPoint> coinsOf(Hash txid) {
+        Sent sent = payments.get(txid);
+        return sent == null ? List.of() : sent.coins();
     }
 
     private void violate(String what) {
@@ -150,12 +165,12 @@ public final class Ledger {
     }
 
     public synchronized Fate fate(Hash txid) {
-        Sent sent = payments.get(txid);
-        Told winner = sent == null ? null : winners.get(sent.coin());
-        if (winner == null) {
+        List<Hash> finalSpends =
+                coinsOf(txid).stream().flatMap(coin -> finalSpend(coin).stream()).toList();
+        if (finalSpends.isEmpty()) {
             return Fate.OPEN;
         }
-        if (!winner.hash().equals(txid)) {
+        if (!finalSpends.stream().allMatch(txid::equals)) {
             return Fate.OUTDONE;
         }
         return unconfirmed.contains(txid) ? Fate.FINAL : Fate.CONFIRMED;

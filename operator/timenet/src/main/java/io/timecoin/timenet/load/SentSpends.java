@@ -41,7 +41,7 @@ final class SentSpends {
     }
 
     synchronized void start(SentSpend sent) {
-        ledger.sent(sent.txid(), sent.transaction().spends().getFirst());
+        ledger.sent(sent.txid(), sent.transaction().spends());
         pending.put(sent.txid(), sent);
     }
 

@@ -38,7 +38,7 @@ class CheckReportTest {
     }
 
     private CheckReport result() {
-        Clients.Totals payments = new Clients.Totals(3, 2, 1);
+        Clients.Totals payments = new Clients.Totals(90, 80, 20, 30, 3, 2, 16, 64);
         return new CheckReport("check-1", null, List.of(), log.steps(), payments, null);
     }
 
@@ -53,6 +53,21 @@ class CheckReportTest {
         assertThat(StateFiles.toJson(result()))
                 .contains("\"result\" : \"passed\"")
                 .doesNotContain("seed");
+    }
+
+    @Test
+    void theReportCountsEachKindOfRival() {
+        assertThat(result().lines())
+                .containsSequence(
+                        "payments: 90 sent, 80 final, 20 double spends tried",
+                        "several inputs: 30 payments final, 3 double spends that share only some, 2 of them decided",
+                        "late rivals: 16 sent, 64 refusals by nodes");
+        assertThat(StateFiles.toJson(result()))
+                .containsIgnoringWhitespaces(
+                        """
+                        "payments": {"sent": 90, "finalized": 80, "doubleSpends": 20, "multiInputFinalized": 30,
+                        "partialDoubleSpends": 3, "partialDecided": 2, "lateRivals": 16, "lateRefusals": 64}
+                        """);
     }
 
     @Test

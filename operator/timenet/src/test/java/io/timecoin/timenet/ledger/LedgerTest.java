@@ -6,6 +6,7 @@ import static io.timecoin.timenet.ledger.Reports.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.api.Results;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LedgerTest {
     private static final Hash PAYMENT = hash("payment");
@@ -22,8 +25,8 @@ class LedgerTest {
 
     @BeforeEach
     void sendADoubleSpend() {
-        ledger.sent(PAYMENT, coin(0));
-        ledger.sent(RIVAL, coin(0));
+        ledger.sent(PAYMENT, List.of(coin(0)));
+        ledger.sent(RIVAL, List.of(coin(0)));
     }
 
     @Test
@@ -85,12 +88,58 @@ class LedgerTest {
         assertThat(ledger.fate(PAYMENT)).isEqualTo(Ledger.Fate.CONFIRMED);
     }
 
+    private static List<OutPoint> coins(String digits) {
+        return digits.chars().mapToObj(digit -> coin(digit - '0')).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 13", "21, 31", "12, 31", "21, 13", "213, 1", "1, 213", "213, 415"})
+    void aFinalRivalIsAViolationWhereverTheSharedInputIs(String first, String second) {
+        ledger.sent(hash("first"), coins(first));
+        ledger.sent(hash("second"), coins(second));
+        ledger.reportedFinal("gold-0", hash("first"));
+        assertThat(ledger.fate(hash("first"))).isEqualTo(Ledger.Fate.FINAL);
+        assertThat(ledger.fate(hash("second"))).isEqualTo(Ledger.Fate.OUTDONE);
+        assertThat(ledger.violation()).isEmpty();
+
+        ledger.reportedFinal("free-0", hash("second"));
+
+        assertThat(ledger.violation().orElseThrow()).contains("two spends of the coin " + coin(1));
+        assertThat(ledger.doubleSpent()).isOne();
+        assertThat(ledger.finalized()).isOne();
+    }
+
+    @Test
+    void aLateRivalInABlockIsAViolationAfterTheFirstSpendWasConfirmed() {
+        ledger.sent(hash("first"), coins("12"));
+        ledger.reportedBlock("gold-0", block(1, hash("first")));
+        assertThat(ledger.isSpentInSlotAfter(coin(2), Instant.EPOCH)).isTrue();
+        ledger.sent(hash("late"), coins("32"));
+
+        ledger.reportedBlock("gold-0", block(900, hash("late")));
+
+        assertThat(ledger.violation().orElseThrow()).contains("two spends of the coin " + coin(2));
+    }
+
+    @Test
+    void theOtherInputsOfALoserMayBeSpent() {
+        ledger.sent(hash("winner"), coins("12"));
+        ledger.sent(hash("loser"), coins("32"));
+        ledger.sent(hash("next"), coins("3"));
+
+        ledger.reportedBlock("gold-0", block(1, hash("winner"), hash("next")));
+        ledger.reportedFinal("free-0", hash("winner"));
+
+        assertThat(ledger.violation()).isEmpty();
+        assertThat(ledger.finalized()).isEqualTo(2);
+    }
+
     @Test
     void aLargerLedgerRemembersMoreCoins() {
         Ledger large = new Ledger(Ledger.MAX_COINS + 1);
-        large.sent(PAYMENT, coin(0));
+        large.sent(PAYMENT, List.of(coin(0)));
         IntStream.rangeClosed(1, Ledger.MAX_COINS)
-                .forEach(number -> large.sent(hash("other " + number), coin(number)));
+                .forEach(number -> large.sent(hash("other " + number), List.of(coin(number))));
 
         large.reportedFinal("gold-0", PAYMENT);
 
@@ -132,11 +181,11 @@ class LedgerTest {
     void oldCoinsAreForgottenButNeverWhileTheirPaymentIsOwed() {
         ledger.reportedFinal("gold-0", PAYMENT);
         IntStream.rangeClosed(1, Ledger.MAX_COINS)
-                .forEach(number -> ledger.sent(hash("other " + number), coin(number)));
+                .forEach(number -> ledger.sent(hash("other " + number), List.of(coin(number))));
         assertThat(ledger.finalSpend(coin(0))).contains(PAYMENT);
 
         ledger.reportedBlock("gold-0", block(1, PAYMENT));
-        ledger.sent(hash("one more"), coin(Ledger.MAX_COINS + 1));
+        ledger.sent(hash("one more"), List.of(coin(Ledger.MAX_COINS + 1)));
         ledger.reportedFinal("free-1", PAYMENT);
 
         assertThat(ledger.finalSpend(coin(0))).isEmpty();

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The clients of one network: a watcher for each masternode, and a sender. One thread uses an instance. */
 public final class Clients implements AutoCloseable {
@@ -46,17 +47,36 @@ public final class Clients implements AutoCloseable {
     /**
      * The payments of a check.
      *
-     * @param sent coins that were spent
+     * @param sent payments that were started; a double spend counts once
      * @param finalized those with a spend that was reported final
-     * @param doubleSpends second spends that were sent
+     * @param doubleSpends second spends that were sent, including the late rivals
+     * @param multiInputFinalized final payments with several inputs
+     * @param partialDoubleSpends double spends whose halves share only some inputs
+     * @param partialDecided those of which one half became final
+     * @param lateRivals rivals of payments that were already final or in a block
+     * @param lateRefusals how often a node refused a late rival because its coin was spent
      */
-    public record Totals(long sent, long finalized, long doubleSpends) {}
+    public record Totals(
+            long sent,
+            long finalized,
+            long doubleSpends,
+            long multiInputFinalized,
+            long partialDoubleSpends,
+            long partialDecided,
+            long lateRivals,
+            long lateRefusals) {
+        private static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0, 0);
+    }
 
     private final Faults nodes;
     private final Ledger ledger;
     private final Clock clock;
     private final List<NodeWatcher> watchers = new CopyOnWriteArrayList<>();
-    private Optional<Sender> sender = Optional.empty();
+    private final AtomicLong lateRefusals = new AtomicLong();
+
+    /** The watchers read it for its late rivals. */
+    private volatile Optional<Sender> sender = Optional.empty();
+
     private Optional<Thread> paying = Optional.empty();
 
     public Clients(Faults nodes, Ledger ledger, Clock clock) {
@@ -73,11 +93,22 @@ public final class Clients implements AutoCloseable {
         watchers.removeAll(gone);
         for (String name : names) {
             if (watchers.stream().noneMatch(watcher -> watcher.name().equals(name))) {
-                NodeWatcher watcher = new NodeWatcher(name, nodes, ledger, clock);
+                NodeWatcher watcher =
+                        new NodeWatcher(
+                                name,
+                                nodes,
+                                ledger,
+                                clock,
+                                this::lateRivals,
+                                lateRefusals::incrementAndGet);
                 watcher.start();
                 watchers.add(watcher);
             }
         }
+    }
+
+    private LateRivals.Batch lateRivals() {
+        return sender.map(Sender::lateRivals).orElse(LateRivals.Batch.NONE);
     }
 
     /** Counts the coins that {@link #fund} would create. */
@@ -133,9 +164,13 @@ public final class Clients implements AutoCloseable {
         sender.ifPresent(Sender::stop);
     }
 
-    /** Expects, from now on, a whole mesh, new blocks at every node, and every payment so far to take its next step. */
+    /**
+     * Sends new late rivals to every node. Expects, from now on, a whole mesh, new blocks and answers to these rivals from every
+     * node, and every payment so far to take its next step.
+     */
     public Expectation recovery() {
-        Recovery recovery = Recovery.from(ledger, pending());
+        long batch = sender.map(Sender::renewLateRivals).orElse(LateRivals.Batch.NONE.number());
+        Recovery recovery = Recovery.from(ledger, pending(), batch);
         return () -> {
             List<Recovery.Node> views = new ArrayList<>();
             for (NodeWatcher watcher : watchers) {
@@ -194,10 +229,7 @@ public final class Clients implements AutoCloseable {
     }
 
     public Totals totals() {
-        return new Totals(
-                sender.map(Sender::payments).orElse(0L),
-                ledger.finalized(),
-                sender.map(Sender::doubleSpends).orElse(0L));
+        return sender.map(from -> from.totals(lateRefusals.get())).orElse(Totals.NONE);
     }
 
     @Override

@@ -18,21 +18,28 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Follows one masternode across its restarts on a thread of its own, and enters its notices and blocks in the ledger. */
+/**
+ * Follows one masternode across its restarts on a thread of its own, and enters its notices and blocks in the ledger. It gives
+ * each process the current late rivals as soon as it answers, before it may have caught up.
+ */
 final class NodeWatcher implements AutoCloseable {
     /** Short beside a block interval, so that the start of a slot and a node's death are seen in time. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
 
-    private record Connection(RpcClient client, RpcSocket socket, NodeStatus first) {}
+    private record Connection(
+            RpcClient client, RpcSocket socket, NodeStatus first, RivalDelivery rivals) {}
 
     private final String name;
     private final Faults nodes;
     private final Ledger ledger;
     private final Clock clock;
+    private final Supplier<LateRivals.Batch> lateRivals;
+    private final Runnable onLateRefusal;
     private final Thread thread;
 
     private volatile Optional<Connection> connection = Optional.empty();
@@ -41,11 +48,19 @@ final class NodeWatcher implements AutoCloseable {
     private volatile Instant lastHeard = Instant.EPOCH;
     private volatile boolean isClosed;
 
-    NodeWatcher(String name, Faults nodes, Ledger ledger, Clock clock) {
+    NodeWatcher(
+            String name,
+            Faults nodes,
+            Ledger ledger,
+            Clock clock,
+            Supplier<LateRivals.Batch> lateRivals,
+            Runnable onLateRefusal) {
         this.name = name;
         this.nodes = nodes;
         this.ledger = ledger;
         this.clock = clock;
+        this.lateRivals = lateRivals;
+        this.onLateRefusal = onLateRefusal;
         this.thread = Thread.ofPlatform().daemon().name("watch-" + name).unstarted(this::run);
     }
 
@@ -85,8 +100,11 @@ final class NodeWatcher implements AutoCloseable {
                 socket.call(Calls.subscribeToFinality(List.of()));
                 // A restarted node must show its chain again.
                 height = 0;
-                connection = Optional.of(new Connection(client, socket, first));
+                RivalDelivery rivals =
+                        new RivalDelivery(rival -> socket.send(Calls.send(rival)), onLateRefusal);
+                connection = Optional.of(new Connection(client, socket, first, rivals));
                 while (!isClosed) {
+                    rivals.offer(lateRivals.get());
                     readBlocks(socket);
                     Thread.sleep(POLL_INTERVAL);
                 }
@@ -125,17 +143,17 @@ final class NodeWatcher implements AutoCloseable {
      * @throws RpcException if it does not answer
      */
     Recovery.Node view() throws RpcException, InterruptedException {
-        NodeStatus status =
-                connection
-                        .orElseThrow(() -> new RpcException(0, RpcException.UNREACHABLE, problem))
-                        .client()
-                        .status();
+        Connection open =
+                connection.orElseThrow(
+                        () -> new RpcException(0, RpcException.UNREACHABLE, problem));
+        NodeStatus status = open.client().status();
         return new Recovery.Node(
                 name,
                 status.nodeId(),
                 height,
                 status.peers().stream().map(NodeStatus.Peer::nodeId).collect(Collectors.toSet()),
-                status.handshakes());
+                status.handshakes(),
+                open.rivals().answered());
     }
 
     /** Returns what the connected process first said about itself; empty while there is no connection. */

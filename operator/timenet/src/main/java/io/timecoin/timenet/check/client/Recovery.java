@@ -14,8 +14,9 @@ import java.util.Set;
  * @param height the height that every node must reach
  * @param owed the payments that were final and in no block when the fault ended
  * @param pending the payments without a rival that were not final then
+ * @param rivalBatch the number of the batch of late rivals that was signed then
  */
-record Recovery(long height, Set<Hash> owed, Set<Hash> pending) {
+record Recovery(long height, Set<Hash> owed, Set<Hash> pending, long rivalBatch) {
     /** One block may have been decided before the fault ended; the second shows that blocks resume. */
     private static final int NEW_BLOCKS = 2;
 
@@ -24,18 +25,23 @@ record Recovery(long height, Set<Hash> owed, Set<Hash> pending) {
      *
      * @param height the highest of its blocks that the client has compared with those of the others
      * @param peers the node IDs that it lists as connected
+     * @param rivalBatch the number of the last batch of late rivals that its process has answered
      */
     record Node(
             String name,
             String id,
             long height,
             Set<String> peers,
-            NodeStatus.Handshakes handshakes) {}
+            NodeStatus.Handshakes handshakes,
+            long rivalBatch) {}
 
     /** Begins at the end of a fault. */
-    static Recovery from(Ledger ledger, Set<Hash> pending) {
+    static Recovery from(Ledger ledger, Set<Hash> pending, long rivalBatch) {
         return new Recovery(
-                ledger.height() + NEW_BLOCKS, Set.copyOf(ledger.unconfirmed()), pending);
+                ledger.height() + NEW_BLOCKS,
+                Set.copyOf(ledger.unconfirmed()),
+                pending,
+                rivalBatch);
     }
 
     /**
@@ -47,7 +53,8 @@ record Recovery(long height, Set<Hash> owed, Set<Hash> pending) {
         return brokenMesh(nodes)
                 .or(() -> lagging(nodes, ledger))
                 .or(() -> describe(ledger.unconfirmed(), owed, "reported final, but in no block"))
-                .or(() -> describe(stillPending, pending, "sent, but not final"));
+                .or(() -> describe(stillPending, pending, "sent, but not final"))
+                .or(() -> unanswered(nodes));
     }
 
     /** Both ends must list a connection, because one end may keep a dead one. */
@@ -84,6 +91,13 @@ record Recovery(long height, Set<Hash> owed, Set<Hash> pending) {
                 .map(node ->
                         "%s has not caught up: it is at height %d, and the chain at %d"
                                 .formatted(node.name(), node.height(), ledger.height()));
+    }
+
+    private Optional<String> unanswered(List<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> node.rivalBatch() < rivalBatch)
+                .findFirst()
+                .map(node -> node.name() + " has neither refused nor accepted the late rivals");
     }
 
     private static Optional<String> describe(Collection<Hash> now, Set<Hash> then, String state) {

@@ -1,38 +1,40 @@
 package io.timecoin.timenet.check.client;
 
 import io.timecoin.node.chain.Fees;
-import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.timenet.ledger.Ledger;
 import io.timecoin.timenet.load.LoadCoin;
-import io.timecoin.wallet.OwnedKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Pays in circles, like many wallets: it spends each output once it is final, and sends a payment again until it is. It
- * never sends a payment that was reported final, which would give it back to nodes that have lost it. Thread-safe.
+ * never sends a payment that was reported final, which would give it back to nodes that have lost it. It gives up every
+ * input of a rival that has lost, because the voters that approved it keep their locks (finality.md). Thread-safe.
  */
 final class Sender {
-    /** Coins in circulation. Each rests for several blocks between its spends. */
+    /** Coins in circulation. Each rests for several blocks between its spends. Payments split coins to replace lost ones. */
     static final int COINS = 100;
 
     /** A coin's first value in units of 10^-8 TIME, which pays the fees of a thousand spends. */
     static final long COIN_VALUE = TxOutput.UNITS_PER_TIME;
 
     /** One in this many payments is a double spend. */
-    private static final int DOUBLE_SPEND_EVERY = 20;
+    static final int DOUBLE_SPEND_EVERY = 20;
+
+    private static final List<Overlap> OVERLAPS = List.of(Overlap.values());
+
+    /** One in this many payments has two or three inputs. */
+    private static final int MULTI_INPUT_EVERY = 3;
 
     /** Ticks before a payment that is not final is sent to another node. */
     static final int RESEND_TICKS = 15;
@@ -40,54 +42,83 @@ final class Sender {
     /** Ticks after which a double spend counts as frozen, and is left to the ledger. */
     private static final int FROZEN_TICKS = 4 * RESEND_TICKS;
 
+    /** Ticks between batches of late rivals, each of which costs a coin. */
+    static final int LATE_RIVAL_TICKS = 50;
+
     /** A coin with less is retired, before its output would be dust. */
     private static final long MIN_VALUE = 10 * Fees.MINIMUM;
 
-    private record Spend(Transaction transaction, LoadCoin output) {}
+    /** No rival may freeze a coin once less is left, which pays the fees of half an hour: funds come only between steps. */
+    private static final long RESERVE = 10 * COIN_VALUE;
 
-    /** A coin's spends, of which a double spend has two. */
-    private record Attempt(LoadCoin coin, List<Spend> spends, long tick) {}
+    /** A payment, and its rival if it is a double spend. */
+    private record Attempt(List<Spend> spends, long tick) {
+        Spend payment() {
+            return spends.getFirst();
+        }
+
+        boolean isDoubleSpend() {
+            return spends.size() > 1;
+        }
+
+        boolean isPartialDoubleSpend() {
+            return !payment().inputs().equals(spends.getLast().inputs());
+        }
+    }
 
     /** A payment for the node at this index, modulo the number of nodes. */
     record Delivery(Transaction payment, long turn) {}
 
     private final Ledger ledger;
-    private final Hash chainId;
+    private final SpendSigner signer;
+    private final LateRivals late;
     private final Deque<LoadCoin> ready = new ArrayDeque<>();
     private final List<Attempt> open = new ArrayList<>();
-
-    /** The coins whose final spend is in no block yet. */
-    private final List<LoadCoin> exposed = new ArrayList<>();
-
-    private final Map<OutPoint, Transaction> rivals = new LinkedHashMap<>();
     private long tick;
     private long payments;
     private long doubleSpends;
+    private long multiInputFinalized;
+    private long partialDoubleSpends;
+    private long partialDecided;
     private boolean isPaying = true;
 
     Sender(Ledger ledger, Hash chainId) {
         this.ledger = ledger;
-        this.chainId = chainId;
+        this.signer = new SpendSigner(ledger, chainId);
+        this.late = new LateRivals(ledger, signer);
     }
 
     synchronized void add(List<LoadCoin> coins) {
         ready.addAll(coins);
     }
 
-    /** Counts the coins to add: those that are frozen or retired, once they are half of all, and none after {@link #stop}. */
+    /** Counts the coins that replace the value lost to rivals and fees, once it is half of all, and none after {@link #stop}. */
     synchronized int lacking() {
-        int lost = COINS - ready.size() - open.size();
+        int lost = COINS - Math.toIntExact(Math.ceilDiv(value(), COIN_VALUE));
         return isPaying && lost >= COINS / 2 ? lost : 0;
     }
 
-    /** Returns what to send now: one new payment, those that are overdue, and the rivals. */
+    private long value() {
+        return circulating().mapToLong(LoadCoin::value).sum();
+    }
+
+    private Stream<LoadCoin> circulating() {
+        return Stream.concat(
+                ready.stream(),
+                open.stream().flatMap(attempt -> attempt.payment().outputs().stream()));
+    }
+
+    /** Returns what to send now: one new payment, those that are overdue, and the rivals from {@link #challenge}. */
     synchronized List<Delivery> tick() {
         tick++;
         open.removeIf(this::settle);
-        exposed.removeIf(coin -> ledger.isSpentInBlock(coin.outpoint()));
-        rivals.keySet().removeIf(ledger::isSpentInBlock);
         if (isPaying && !ready.isEmpty()) {
-            open.add(attempt(ready.remove()));
+            payments++;
+            boolean hasRival = payments % DOUBLE_SPEND_EVERY == 0 && value() > RESERVE;
+            open.add(new Attempt(hasRival ? doubleSpend() : List.of(payment()), tick));
+        }
+        if (tick % LATE_RIVAL_TICKS == 0) {
+            renewLateRivals();
         }
         List<Delivery> due = new ArrayList<>();
         for (Attempt attempt : open) {
@@ -99,69 +130,82 @@ final class Sender {
                 }
             }
         }
-        rivals.values().forEach(rival -> due.add(new Delivery(rival, tick)));
+        late.openChallenges().forEach(rival -> due.add(new Delivery(rival, tick)));
         return due;
     }
 
-    /** Returns whether the attempt is over, and takes the output of its final spend. */
+    /** Returns whether the attempt is over, and takes the outputs of its final spend. */
     private boolean settle(Attempt attempt) {
-        Optional<Hash> winner = ledger.finalSpend(attempt.coin().outpoint());
+        Optional<Spend> winner = attempt.spends().stream().filter(this::isFinal).findFirst();
         if (winner.isEmpty()) {
-            return attempt.spends().size() > 1 && tick - attempt.tick() >= FROZEN_TICKS;
+            return attempt.isDoubleSpend() && tick - attempt.tick() >= FROZEN_TICKS;
         }
-        exposed.add(attempt.coin());
-        attempt.spends().stream()
-                .filter(spend -> spend.transaction().txid().equals(winner.get()))
-                .map(Spend::output)
-                .filter(output -> output.value() >= MIN_VALUE)
-                .forEach(ready::add);
+        Spend spend = winner.get();
+        late.remember(spend);
+        spend.outputs().stream().filter(output -> output.value() >= MIN_VALUE).forEach(ready::add);
+        multiInputFinalized += spend.inputs().size() > 1 ? 1 : 0;
+        partialDecided += attempt.isPartialDoubleSpend() ? 1 : 0;
         return true;
     }
 
-    private Attempt attempt(LoadCoin coin) {
-        payments++;
-        if (payments % DOUBLE_SPEND_EVERY != 0) {
-            return new Attempt(coin, List.of(spend(coin, coin.owner())), tick);
-        }
-        doubleSpends++;
-        return new Attempt(coin, List.of(spend(coin, coin.owner()), spend(coin, stranger())), tick);
+    private boolean isFinal(Spend spend) {
+        return switch (ledger.fate(spend.txid())) {
+            case FINAL, CONFIRMED -> true;
+            case OPEN, OUTDONE -> false;
+        };
     }
 
-    private Spend spend(LoadCoin coin, OwnedKey receiver) {
-        Transaction payment = coin.payTo(receiver.address(NetworkType.TESTNET), chainId);
-        ledger.sent(payment.txid(), coin.outpoint());
-        return new Spend(
-                payment,
-                new LoadCoin(
-                        new OutPoint(payment.txid(), 0),
-                        payment.outputs().getFirst().value(),
-                        receiver));
+    private Spend payment() {
+        boolean isShort = circulating().count() < COINS;
+        int wanted = payments % MULTI_INPUT_EVERY == 0 ? 2 + Math.floorMod(payments, 2) : 1;
+        List<LoadCoin> inputs = take(Math.min(wanted, ready.size()));
+        boolean splits = isShort && inputs.getFirst().value() >= 4 * MIN_VALUE;
+        return signer.payment(inputs, inputs.size() + (splits ? 1 : 0));
     }
 
-    private static OwnedKey stranger() {
-        return OwnedKey.of(MasternodeKey.generate().seed());
+    private List<Spend> doubleSpend() {
+        Overlap next = OVERLAPS.get(Math.floorMod(doubleSpends++, OVERLAPS.size()));
+        Overlap overlap = next.coins() <= ready.size() ? next : Overlap.WHOLE;
+        partialDoubleSpends += overlap == Overlap.WHOLE ? 0 : 1;
+        List<LoadCoin> coins = take(overlap.coins());
+        List<LoadCoin> inputs = overlap.inputsOfPayment(coins);
+        return List.of(
+                signer.payment(inputs, inputs.size()), signer.rival(overlap.inputsOfRival(coins)));
+    }
+
+    private List<LoadCoin> take(int coins) {
+        return Stream.generate(ready::remove).limit(coins).toList();
+    }
+
+    /** Signs a new batch of late rivals, and returns its number. The last coin is kept for payments. */
+    synchronized long renewLateRivals() {
+        open.removeIf(this::settle);
+        boolean hasSpare = ready.size() > 1 && value() > RESERVE;
+        late.renew(hasSpare ? Optional.of(ready.remove()) : Optional.empty());
+        return late.batch().number();
+    }
+
+    synchronized LateRivals.Batch lateRivals() {
+        return late.batch();
     }
 
     /**
      * Signs a rival for every payment that is final and in no block. Each tick sends them, until a block has spent their coins.
      *
-     * @return the coins of these payments
+     * @return a coin of each of these payments
      */
     synchronized List<OutPoint> challenge() {
         open.removeIf(this::settle);
-        exposed.removeIf(coin -> ledger.isSpentInBlock(coin.outpoint()));
-        for (LoadCoin coin : exposed) {
-            rivals.put(coin.outpoint(), spend(coin, stranger()).transaction());
-            doubleSpends++;
-        }
-        return exposed.stream().map(LoadCoin::outpoint).toList();
+        List<OutPoint> coins = late.challenge();
+        renewLateRivals();
+        return coins;
     }
 
     /** Returns the payments without a rival that are not final. */
     synchronized Set<Hash> pending() {
         return open.stream()
-                .filter(attempt -> attempt.spends().size() == 1)
-                .map(attempt -> attempt.spends().getFirst().transaction().txid())
+                .filter(attempt -> !attempt.isDoubleSpend())
+                .map(attempt -> attempt.payment().txid())
                 .collect(Collectors.toSet());
     }
 
@@ -170,11 +214,15 @@ final class Sender {
         isPaying = false;
     }
 
-    synchronized long payments() {
-        return payments;
-    }
-
-    synchronized long doubleSpends() {
-        return doubleSpends;
+    synchronized Clients.Totals totals(long lateRefusals) {
+        return new Clients.Totals(
+                payments,
+                ledger.finalized(),
+                doubleSpends + late.signed(),
+                multiInputFinalized,
+                partialDoubleSpends,
+                partialDecided,
+                late.signed(),
+                lateRefusals);
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest {
     private static final Hash OWED = hash("owed");
     private static final Hash PENDING = hash("pending");
+    private static final long RIVAL_BATCH = 3;
 
     private final Ledger ledger = new Ledger();
     private final List<Recovery.Node> healthy = List.of(node("a", 7, "b"), node("b", 7, "a"));
@@ -22,20 +23,25 @@ class RecoveryTest {
 
     RecoveryTest() {
         ledger.reportedBlock("a", block(5));
-        ledger.sent(OWED, coin(0));
+        ledger.sent(OWED, List.of(coin(0)));
         ledger.reportedFinal("a", OWED);
-        recovery = Recovery.from(ledger, Set.of(PENDING));
+        recovery = Recovery.from(ledger, Set.of(PENDING), RIVAL_BATCH);
     }
 
     private static Recovery.Node node(String name, long height, String... peers) {
         return new Recovery.Node(
-                name, name, height, Set.of(peers), new NodeStatus.Handshakes(9, 0, 9, 0, 0));
+                name,
+                name,
+                height,
+                Set.of(peers),
+                new NodeStatus.Handshakes(9, 0, 9, 0, 0),
+                RIVAL_BATCH);
     }
 
     @Test
     void paymentsFromAfterTheFaultDoNotDelayIt() {
         ledger.reportedBlock("a", block(7, OWED));
-        ledger.sent(hash("later"), coin(1));
+        ledger.sent(hash("later"), List.of(coin(1)));
         ledger.reportedFinal("a", hash("later"));
 
         assertThat(recovery.unmet(healthy, ledger, Set.of(hash("latest")))).isEmpty();
@@ -65,6 +71,15 @@ class RecoveryTest {
 
         assertThat(recovery.unmet(nodes, ledger, Set.of()).orElseThrow())
                 .startsWith("b has not caught up");
+    }
+
+    @Test
+    void everyNodeMustAnswerTheLateRivalsFromAfterTheFault() {
+        Recovery later = Recovery.from(ledger, Set.of(), RIVAL_BATCH + 1);
+        ledger.reportedBlock("a", block(7, OWED));
+
+        assertThat(later.unmet(healthy, ledger, Set.of()))
+                .contains("a has neither refused nor accepted the late rivals");
     }
 
     @Test

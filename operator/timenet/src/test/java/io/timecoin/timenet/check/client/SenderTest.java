@@ -43,11 +43,15 @@ class SenderTest {
         assertThat(ticks(2 * Sender.RESEND_TICKS))
                 .isNotEmpty()
                 .allSatisfy(next ->
-                        assertThat(next.payment().spends()).containsExactly(new OutPoint(txid, 0)));
+                        assertThat(next.payment().spends())
+                                .extracting(OutPoint::txid)
+                                .containsOnly(txid));
     }
 
     @Test
     void aDoubleSpendGoesToTwoNodesAndItsCoinIsGivenUpIfNeitherWins() {
+        OwnedKey rich = OwnedKey.of(hash("rich").bytes());
+        sender.add(List.of(new LoadCoin(coin(1), Sender.COINS * Sender.COIN_VALUE, rich)));
         List<Sender.Delivery> sent = sender.tick();
         while (sent.size() == 1) {
             ledger.reportedFinal("gold-0", sent.getFirst().payment().txid());
@@ -59,7 +63,9 @@ class SenderTest {
         assertThat(sent).extracting(one -> one.payment().txid()).doesNotHaveDuplicates();
         assertThat(sender.pending()).isEmpty();
         assertThat(ticks(10 * Sender.RESEND_TICKS)).isNotEmpty();
-        assertThat(sender.lacking()).isEqualTo(Sender.COINS);
+        assertThat(ticks(Sender.RESEND_TICKS))
+                .flatExtracting(one -> one.payment().spends())
+                .doesNotContainAnyElementsOf(sent.getFirst().payment().spends());
     }
 
     @Test
