@@ -165,7 +165,7 @@ public final class ShutdownCoordinator {
     }
 
     private void decide(PeerView peerView) {
-        request.map(open -> open.outcome(step.now()))
+        request.map(open -> open.outcome(step.now(), peerView.members()))
                 .ifPresent(outcome -> {
                     switch (outcome) {
                         case GRANTED -> stop(ShutdownReason.SPARED, peerView);

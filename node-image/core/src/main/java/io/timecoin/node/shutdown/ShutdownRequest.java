@@ -1,6 +1,7 @@
 package io.timecoin.node.shutdown;
 
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
 import java.time.Instant;
@@ -19,6 +20,7 @@ final class ShutdownRequest {
 
     private final long number;
     private final int needed;
+    private final MemberSet members;
     private final int voters;
     private final Instant sentAt;
     private final SortedSet<PublicKey> open;
@@ -37,6 +39,7 @@ final class ShutdownRequest {
         this.sentAt = sentAt;
         this.number = number;
         this.needed = needed;
+        this.members = peerView.members();
         this.open = new TreeSet<>(peerView.asked());
         open.addAll(peerView.unaware());
         // An earlier release never requests a grant and never gives one.
@@ -65,9 +68,10 @@ final class ShutdownRequest {
         staying.removeAll(gone);
     }
 
-    /** A stalled node handles its queued answers before the timer that ends the request, so the age is checked here. */
-    Outcome outcome(Instant now) {
-        if (!Cooldown.isRunning(sentAt, ShutdownCoordinator.REQUEST_TIMEOUT, now)) {
+    /** A stalled node handles its queued answers before the timer that ends the request, so the age is checked here. Answers about another voter set are void too. */
+    Outcome outcome(Instant now, MemberSet current) {
+        if (!Cooldown.isRunning(sentAt, ShutdownCoordinator.REQUEST_TIMEOUT, now)
+                || !members.equals(current)) {
             expire();
         }
         if (isExpired) {

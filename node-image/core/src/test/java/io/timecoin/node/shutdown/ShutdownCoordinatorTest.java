@@ -50,6 +50,15 @@ class ShutdownCoordinatorTest {
     }
 
     @Test
+    void answersDoNotCountOnceTheVoterSetHasChanged() {
+        settle(4);
+        sentOnStopRequest(4);
+        answers(4, yes(1), yes(2));
+
+        assertThat(sent(step(received(3, yes()), around(5)))).containsExactly(new StopWithdrawn(1));
+    }
+
+    @Test
     void withOneTooFewItGivesTheAnswersBackAndSaysWhatIsLacking() {
         settle(4);
         sentOnStopRequest(4);
