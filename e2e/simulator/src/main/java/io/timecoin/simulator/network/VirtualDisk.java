@@ -68,7 +68,10 @@ public final class VirtualDisk {
 
     /** Erases everything except the signing state, like {@code time-node resync}. */
     public void clearBlocks() {
-        payments.abstain(Abstention.afterRepair(payments.abstainsThrough(), height()));
+        long through = Abstention.afterRepair(payments.abstainsThrough(), height());
+        if (through > 0) {
+            payments.abstain(through);
+        }
         startAtGenesis();
     }
 
@@ -128,6 +131,29 @@ public final class VirtualDisk {
         head = other.head;
     }
 
+    /** Replaces the data with the head and the UTXO set of another disk, like {@code time-node snapshot import}. */
+    public void importSnapshot(VirtualDisk other) {
+        clearBlocks();
+        CertifiedBlock base = other.blocks.lastEntry().getValue();
+        store(base);
+        payments.index(base.block());
+        unspent.clear();
+        unspent.putAll(other.unspent);
+        transactions.addAll(other.transactions);
+        lowest = Math.max(1, base.height());
+        membership = other.membership;
+        head = other.head;
+    }
+
+    /** Declares that the key has signed nothing beyond this store, like the option {@code --rewind} of a restore. */
+    public void rewind() {
+        write(
+                List.of(
+                        new Write.SaveRecord(ConsensusRecord.committed(height()).toBytes()),
+                        new Write.Abstain(0),
+                        new Write.Adopted(membership.number())));
+    }
+
     /** Returns a copy with the signing state, like a snapshot of the volume. */
     public VirtualDisk snapshot() {
         VirtualDisk copy = new VirtualDisk(genesis);
@@ -139,8 +165,7 @@ public final class VirtualDisk {
     public void putBack(VirtualDisk snapshot) {
         payments.clearLocks();
         restore(snapshot);
-        payments.abstain(snapshot.payments.abstainsThrough());
-        payments.adopt(snapshot.payments.adopted());
+        payments.copyProgress(snapshot.payments);
         record = snapshot.record;
         recordBefore = snapshot.recordBefore;
         recovery = snapshot.recovery;
@@ -184,6 +209,7 @@ public final class VirtualDisk {
             case Write.SaveReported(var payment) -> payments.saveReported(payment);
             case Write.DeleteReported(Hash txid, Hash awaited) ->
                     payments.deleteReported(txid, awaited);
+            case Write.RepairEnded() -> payments.endRepair();
             case Write.ClearReported() -> payments.clearReported();
             case Write.Abstain(long through) -> payments.abstain(through);
             case Write.Adopted(long set) -> payments.adopt(set);

@@ -36,4 +36,14 @@ class VirtualDiskContractTest extends StoreContract<VirtualDisk> {
     protected void restore(VirtualDisk disk, VirtualDisk source) {
         disk.restore(source);
     }
+
+    @Override
+    protected void importSnapshot(VirtualDisk disk, VirtualDisk source) {
+        disk.importSnapshot(source);
+    }
+
+    @Override
+    protected void rewind(VirtualDisk disk) {
+        disk.rewind();
+    }
 }

@@ -32,6 +32,7 @@ import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.loop.StateMachine;
 import io.timecoin.node.masternode.Member;
@@ -114,7 +115,7 @@ public final class NodeCore implements StateMachine {
                         signatures,
                         budget,
                         activity,
-                        this::mayApprove,
+                        this::keyState,
                         step);
         notices =
                 new MemberNotices(
@@ -389,8 +390,13 @@ public final class NodeCore implements StateMachine {
         }
     }
 
-    private boolean mayApprove() {
-        return sync.isIdle() && driver.mayApprove();
+    private KeyState keyState() {
+        return new KeyState(
+                driver.isHalted(),
+                driver.suspended().isPresent(),
+                !sync.hasCaughtUp(),
+                !sync.isIdle(),
+                driver.abstention().isIntact());
     }
 
     private boolean isSynced() {

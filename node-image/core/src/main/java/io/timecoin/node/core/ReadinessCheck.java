@@ -7,6 +7,7 @@ import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.gate.ApprovalObstacle;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.PeerTable;
@@ -15,6 +16,7 @@ import io.timecoin.node.status.NodeStatus.Payments;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -77,22 +79,25 @@ final class ReadinessCheck {
 
     /** Returns whether the node approves payments, ignoring brief pauses to fetch a block or to let blocks catch up. */
     Payments payments() {
-        return notVoter()
-                .or(this::halted)
-                .or(driver::suspended)
-                .or(this::behind)
-                .or(this::approvalsSuspended)
-                .or(finality.state()::blockedReason)
+        return finality.state().obstacles().stream()
+                .flatMap(obstacle -> describe(obstacle).stream())
+                .findFirst()
+                .or(finality.state()::describeOverload)
                 .map(reason -> new Payments(false, reason, true))
                 .orElseGet(() -> new Payments(true, "approves payments", true));
     }
 
-    private Optional<String> notVoter() {
-        return chain.members().contains(own) ? Optional.empty() : Optional.of(describeNonVoter());
-    }
-
-    private Optional<String> approvalsSuspended() {
-        return driver.mayApprove() ? Optional.empty() : Optional.of(Payments.ABSTAINS);
+    /** Returns empty for a pause that is usually brief. */
+    private Optional<String> describe(ApprovalObstacle obstacle) {
+        return switch (obstacle) {
+            case NOT_A_VOTER -> Optional.of(describeNonVoter());
+            case HALTED -> halted();
+            case RECOVERY -> driver.suspended();
+            case BEHIND -> behind();
+            case STORE_INCOMPLETE -> Optional.of(Payments.ABSTAINS);
+            case HANDOVER -> Optional.of(finality.state().describeHandover());
+            case BACKLOG, SYNCING, UNCHECKED_REPORTS -> Optional.empty();
+        };
     }
 
     private Optional<String> halted() {
@@ -190,9 +195,16 @@ final class ReadinessCheck {
 
     /** The node votes meanwhile, so it stays ready. */
     private String approvalsWarning() {
+        List<ApprovalObstacle> obstacles = finality.state().obstacles();
         long from = driver.abstention().approvesFrom();
-        return chain.members().contains(own) && chain.height() < from
-                ? "; it approves payments again at height " + from
+        if (obstacles.contains(ApprovalObstacle.NOT_A_VOTER)) {
+            return "";
+        }
+        if (obstacles.contains(ApprovalObstacle.STORE_INCOMPLETE) && chain.height() < from) {
+            return "; it approves payments again at height " + from;
+        }
+        return obstacles.contains(ApprovalObstacle.HANDOVER)
+                ? "; before it approves payments, it " + finality.state().describeHandover()
                 : "";
     }
 

@@ -21,6 +21,8 @@ import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.finality.approval.Approvals;
 import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
+import io.timecoin.node.finality.gate.ApprovalGate;
+import io.timecoin.node.finality.gate.ApprovalObstacle;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.handover.LockedTransactions;
 import io.timecoin.node.finality.mempool.Mempool;
@@ -45,7 +47,7 @@ import java.util.stream.Stream;
 
 /**
  * State machine that finalizes transactions before they are in a block (finality.md). Each masternode
- * approves at most one transaction per output, ever, and a quorum of approvals is a certificate. Any two quorums share
+ * approves at most one transaction per output in a voter set, and a quorum of approvals is a certificate. Any two quorums share
  * an honest masternode, so no output has two certificates, and blocks contain only certified transactions.
  *
  * <p>It has no clock and does no I/O: {@link #step} takes an event and returns the effects to perform, in order.
@@ -71,6 +73,7 @@ public final class Finality {
     private final Rebroadcaster rebroadcaster;
     private final SpendableOutputs outputs;
     private final MempoolCleaner cleaner;
+    private final ApprovalGate gate;
     private final LockHandover handover;
     private final Approvals approvals;
     private final ApprovalProbe probe;
@@ -99,6 +102,13 @@ public final class Finality {
         UtxoSums sums = new UtxoSums(mempool, outputs, slices);
         this.contents = new MempoolView(chain, mempool, store, sums);
 
+        this.gate =
+                new ApprovalGate(
+                        chain,
+                        own.map(Signer::publicKey),
+                        store,
+                        mempool,
+                        this::hasUncheckedReports);
         this.handover =
                 new LockHandover(
                         chain,
@@ -106,6 +116,7 @@ public final class Finality {
                         own,
                         store,
                         new LockedTransactions(store, mempool, confirmed),
+                        gate,
                         slices,
                         step,
                         this::readmit);
@@ -118,6 +129,7 @@ public final class Finality {
                         own,
                         mempool,
                         store,
+                        gate,
                         handover,
                         step,
                         this::approved);
@@ -230,9 +242,19 @@ public final class Finality {
         return early.requestFor(early.nextUnknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
     }
 
-    /** Returns why this masternode currently approves no payments, as a sentence fragment about it. */
-    public Optional<String> blockedReason() {
-        return handover.blockedReason().or(backPressure::blockedReason);
+    /** Returns all that keeps this node from approving payments now; see {@link ApprovalGate}. */
+    public List<ApprovalObstacle> obstacles() {
+        return gate.obstacles();
+    }
+
+    /** Describes what an incomplete lock handover is waiting for, as a sentence fragment about the node. */
+    public String describeHandover() {
+        return handover.describeWait();
+    }
+
+    /** Describes a sustained rejection of payments, as a sentence fragment about the node; otherwise empty. */
+    public Optional<String> describeOverload() {
+        return backPressure.blockedReason();
     }
 
     /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
@@ -248,6 +270,10 @@ public final class Finality {
     /** Returns the size of the mempool. */
     public MempoolSize size() {
         return mempool.size();
+    }
+
+    private boolean hasUncheckedReports() {
+        return handover.hasUncheckedReports();
     }
 
     private void start() {
@@ -326,6 +352,11 @@ public final class Finality {
         rebroadcaster.committed(block);
         // Switch sets first: no approval from the previous set may count in the new one.
         if (chain.set() != set) {
+            // The key has approved in no set that begins above its old head. After a resync onto
+            // another branch, such a set can have an old number.
+            if (block.height() > store.abstainsThrough() + 1) {
+                store.endRepair();
+            }
             beginSet();
         }
         for (Transaction transaction : newParents) {

@@ -29,6 +29,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     private final Map<Hash, NavigableSet<Hash>> reportedByParent = new TreeMap<>();
     private long adopted;
     private long abstainsThrough;
+    private long adoptedBeforeRepair;
 
     public void saveLocks(Transaction transaction, long lockedAt) {
         OutputLock lock = new OutputLock(transaction.txid(), lockedAt);
@@ -61,8 +62,16 @@ public final class MemoryFinalityStore implements FinalityStore {
         adopted = set;
     }
 
+    /** With 0, also forgets the handover that preceded a repair. */
     public void abstain(long through) {
         abstainsThrough = through;
+        if (through == 0) {
+            endRepair();
+        }
+    }
+
+    public void endRepair() {
+        adoptedBeforeRepair = 0;
     }
 
     /** Indexes a new head, and deletes the locks and payments that it decides. */
@@ -110,6 +119,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         clearBlocks();
         clearReported();
         certificates.clear();
+        adoptedBeforeRepair = Math.max(adoptedBeforeRepair, adopted);
         adopted = 0;
     }
 
@@ -126,6 +136,13 @@ public final class MemoryFinalityStore implements FinalityStore {
     public void clearBlocks() {
         inBlocks.clear();
         spent.clear();
+    }
+
+    /** Takes what another store knows of its key's repairs and handovers, as a copy of the disk has it. */
+    public void copyProgress(MemoryFinalityStore other) {
+        adopted = other.adopted;
+        abstainsThrough = other.abstainsThrough;
+        adoptedBeforeRepair = other.adoptedBeforeRepair;
     }
 
     public void clearLocks() {
@@ -191,5 +208,10 @@ public final class MemoryFinalityStore implements FinalityStore {
     @Override
     public long abstainsThrough() {
         return abstainsThrough;
+    }
+
+    @Override
+    public long adoptedBeforeRepair() {
+        return adoptedBeforeRepair;
     }
 }

@@ -35,6 +35,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
@@ -126,7 +127,7 @@ public final class UnconnectedNode {
                         keys,
                         budget,
                         activity,
-                        () -> false,
+                        () -> KeyState.caughtUp(false),
                         step);
         PresenceTracker presence = new PresenceTracker(own, chain, peers, step);
         MemberNotices notices =

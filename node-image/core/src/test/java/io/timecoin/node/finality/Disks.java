@@ -16,6 +16,7 @@ final class Disks {
             case FinalityEffect.KeepReported(var payment) -> disk.saveReported(payment);
             case FinalityEffect.DeleteReported(var txid, var awaited) ->
                     disk.deleteReported(txid, awaited);
+            case FinalityEffect.RepairEnded() -> disk.endRepair();
             case FinalityEffect.ClearReported() -> disk.clearReported();
             default -> {}
         }

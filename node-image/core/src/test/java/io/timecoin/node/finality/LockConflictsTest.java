@@ -2,7 +2,10 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Masternode 0 takes over two payments that spend the same output. */
@@ -171,6 +175,124 @@ class LockConflictsTest extends ScriptedVoters {
 
         assertThat(includable()).containsExactly(payment);
         assertThat(node.newestApprovals()).isEmpty();
+    }
+
+    /** A forwarded report also lists what others have locked in the current set, and what a late check could not lock. */
+    @ParameterizedTest(name = "certificate of set {0}, before the reports: {1}")
+    @CsvSource({"1, true", "0, true", "0, false"})
+    void aTakeoverThatARepairRepeatsReplacesNoLock(long set, boolean isEarly) {
+        handOver(List.of());
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        repair();
+        if (isEarly) {
+            show(payment, set);
+        }
+
+        report(1, List.of());
+        report(REPORTER, List.of(payment));
+        show(payment, set);
+
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(holderOfInput(payment)).contains(rival.txid());
+        assertThat(approvedAfter(payment)).doesNotContain(payment.txid());
+    }
+
+    @Test
+    void theLockOfAPaymentThatLostInABlockOutlastsARepairAndEndsWithTheSet() {
+        Transaction winner = world.payments(1).getFirst();
+        handOver(List.of());
+        assertThat(approvedAfter(join(payment.spends().getFirst(), winner))).hasSize(1);
+        take(world.commit(NOW, winner));
+        repair();
+        report(1, List.of());
+        report(REPORTER, List.of(payment));
+        assertThat(approvedAfter(payment)).isEmpty();
+
+        world.beginSet(4);
+        take(world.commit(NOW));
+        IntStream.rangeClosed(1, 3).forEach(voter -> take(world.report(voter, 1, false)));
+
+        assertThat(approvedAfter(payment)).containsExactly(payment.txid());
+    }
+
+    /** The block in which it lost has deleted the payment, but not its other lock, and the repair has undone that block. */
+    @Test
+    void aReportedPaymentThatStillHoldsALockCountsAsApproved() {
+        Transaction winner = world.payments(1).getFirst();
+        Transaction loser = join(payment.spends().getFirst(), winner);
+        handOver(List.of());
+        assertThat(approvedAfter(loser)).containsExactly(loser.txid());
+        world.disk.commit(OneApprover.block(NOW, List.of(winner)));
+        repair();
+
+        report(1, List.of(loser));
+        report(
+                REPORTER,
+                List.of(payment, rival, world.signed(payment.spends(), 1, OneApprover.COIN / 2)));
+
+        assertThat(holderOfInput(payment)).contains(loser.txid());
+    }
+
+    @Test
+    void aRepeatedTakeoverLogsNoRivalOfTheCurrentSet() {
+        handOver(List.of());
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        repair();
+        report(1, List.of());
+        gossip(payment);
+        world.report(REPORTER, List.of(payment)).forEach(this::take);
+
+        assertThat(gossip(payment))
+                .contains(new FinalityEffect.Adopted(1))
+                .doesNotHaveAnyElementsOfTypes(FinalityEffect.LateConflict.class);
+        assertThat(restart()).doesNotHaveAnyElementsOfTypes(FinalityEffect.LateConflict.class);
+    }
+
+    @Test
+    void aStoreThatWasNeverRepairedEndsNoRepair() {
+        world.beginSet(5);
+
+        assertThat(take(committedAt(8))).doesNotContain(new FinalityEffect.RepairEnded());
+    }
+
+    /** The dropped branch had reached set 1, and the other one does only above the old head. */
+    @ParameterizedTest(name = "set 1 begins at height {0}")
+    @ValueSource(longs = {7, 8})
+    void aSetThatBeginsAboveTheOldHeadEndsTheRepair(long height) {
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        world.disk.adopt(1);
+        world.disk.abstain(Abstention.afterRepair(0, 7));
+        repair();
+        world.beginSet(5);
+        take(committedAt(height));
+        show(payment, 0);
+
+        report(1, List.of());
+        report(REPORTER, List.of(payment));
+
+        assertThat(holderOfInput(payment)).contains((height > 7 ? payment : rival).txid());
+        assertThat(world.disk.adoptedBeforeRepair()).isEqualTo(height > 7 ? 0 : 1);
+    }
+
+    @Test
+    void aForwardedReportListsAPaymentThatTheNewSetCertifiedDuringTheTakeover() {
+        changeSet();
+        show(payment, 1);
+
+        report(REPORTER, List.of(payment));
+
+        assertThat(node.reportOf(0).getFirst().txids()).containsExactly(payment.txid());
+    }
+
+    private static FinalityEvent committedAt(long height) {
+        BlockHeader header = new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0);
+        return new FinalityEvent.Committed(
+                new Block(header, OneApprover.block(NOW, List.of()).transactions(), List.of()));
+    }
+
+    private void repair() {
+        world.disk.keepOnlySigningState();
+        restart();
     }
 
     private void contest() {

@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.step.Slices;
 import java.time.Duration;
 import java.util.List;
@@ -44,24 +45,24 @@ class LockReportsTest extends ScriptedVoters {
     void nothingIsApprovedBetweenTheEndOfASetAndItsTakeover() {
         changeSet();
         assertThat(approvedAfter(payment)).isEmpty();
-        assertThat(node.blockedReason().orElseThrow()).endsWith("2 of 4 received");
+        assertThat(node.describeHandover()).endsWith("2 of 4 received");
 
         report(REPORTER, List.of());
 
         assertThat(approvedAfter()).containsExactly(payment.txid());
-        assertThat(node.blockedReason()).isEmpty();
+        assertThat(node.obstacles()).isEmpty();
         assertThat(take(RESEND)).doesNotHaveAnyElementsOfTypes(FinalityEffect.AskReports.class);
     }
 
     @Test
     void aNodeThatMayHaveLostLocksNeitherReportsNorCountsItself() {
-        world.mayApprove = false;
+        world.keyState = KeyState.caughtUp(false);
         changeSet();
         report(REPORTER, List.of());
         assertThat(node.reportOf(0)).isEmpty();
         assertThat(node.hasTakenOver()).isFalse();
 
-        world.mayApprove = true;
+        world.keyState = KeyState.caughtUp(true);
         take(RESEND);
 
         assertThat(node.hasTakenOver()).isTrue();

@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.KeyState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -70,14 +71,14 @@ class LocksTest extends ScriptedVoters {
     void aNodeThatMayNotApproveSignsNothingUntilItMay() {
         Transaction later = world.payments(1).getFirst();
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
-        world.mayApprove = false;
+        world.keyState = KeyState.caughtUp(false);
 
         assertThat(approvedAfter(later)).isEmpty();
         assertThat(resendAfter(Duration.ofSeconds(5)))
                 .doesNotHaveAnyElementsOfTypes(FinalityEffect.Approve.class);
         assertThat(node.newestApprovals()).isEmpty();
 
-        world.mayApprove = true;
+        world.keyState = KeyState.caughtUp(true);
         assertThat(approvedAfter()).containsExactly(later.txid());
     }
 

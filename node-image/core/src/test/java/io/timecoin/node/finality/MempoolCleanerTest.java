@@ -72,6 +72,16 @@ class MempoolCleanerTest {
                 .containsExactly(child);
     }
 
+    /** The commit has deleted the locks, among them perhaps one for a rival that this key has approved. */
+    @Test
+    void whatIsLeftIsNotApprovedAgain() {
+        assertThat(finality.newestApprovals()).isNotEmpty();
+
+        commit();
+
+        assertThat(finality.newestApprovals()).isEmpty();
+    }
+
     @Test
     void aRivalOfWhatIsLeftIsRefused() {
         commit();

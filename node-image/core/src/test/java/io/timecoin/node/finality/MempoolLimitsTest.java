@@ -139,13 +139,13 @@ class MempoolLimitsTest {
         assertThat(refusal(payments.getLast())).contains(Reason.BUSY);
 
         tick(Duration.ofSeconds(9));
-        assertThat(finality.blockedReason()).isEmpty();
+        assertThat(finality.describeOverload()).isEmpty();
         tick(Duration.ofSeconds(1));
-        assertThat(finality.blockedReason().orElseThrow())
+        assertThat(finality.describeOverload().orElseThrow())
                 .startsWith(NodeStatus.Payments.BUSY)
                 .contains("3 payments");
         commit(payments.subList(0, 1));
-        assertThat(finality.blockedReason()).isEmpty();
+        assertThat(finality.describeOverload()).isEmpty();
         assertThat(refusal(payments.getLast())).isEmpty();
     }
 

@@ -27,6 +27,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -64,7 +65,7 @@ final class OneApprover {
     private RuleSet inForce = RuleSet.FIRST;
 
     /** Whether the masternode has caught up and lost none of its locks. */
-    boolean mayApprove = true;
+    KeyState keyState = KeyState.caughtUp(true);
 
     OneApprover() {
         createCoin();
@@ -346,8 +347,8 @@ final class OneApprover {
         }
 
         @Override
-        public boolean mayApprove() {
-            return mayApprove;
+        public KeyState keyState() {
+            return keyState;
         }
     }
 }

@@ -17,6 +17,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.step.Slices;
@@ -272,6 +273,7 @@ final class SimulatedApprover implements FinalityChain {
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,
                     FinalityEffect.ClearReported _,
+                    FinalityEffect.RepairEnded _,
                     FinalityEffect.LateConflict _,
                     FinalityEffect.Answer _,
                     FinalityEffect.Notify _ -> {}
@@ -340,7 +342,7 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     @Override
-    public boolean mayApprove() {
-        return height >= silentBelow;
+    public KeyState keyState() {
+        return KeyState.caughtUp(height >= silentBelow);
     }
 }

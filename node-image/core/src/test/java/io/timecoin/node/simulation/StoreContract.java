@@ -7,6 +7,7 @@ import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
@@ -20,6 +21,7 @@ import io.timecoin.node.masternode.Membership;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +55,12 @@ public abstract class StoreContract<S> {
 
     /** Runs {@code time-node restore} with a backup of the source. */
     protected abstract void restore(S store, S source);
+
+    /** Runs {@code time-node snapshot import} with a snapshot of the source's head. */
+    protected abstract void importSnapshot(S store, S source);
+
+    /** Runs what {@code --rewind} adds to a restore. */
+    protected abstract void rewind(S store);
 
     /** Whether pruning also deletes what the store knows of the blocks' payments. The core may assume neither. */
     protected boolean prunesIndex() {
@@ -312,6 +320,106 @@ public abstract class StoreContract<S> {
     }
 
     @Test
+    void aSnapshotImportTakesTheHeadAndItsOutputsAndKeepsTheOwnSigningState() {
+        S source = started();
+        S store = started();
+        Transaction old = writes.payment();
+        // The other store locks these coins.
+        writes.payment();
+        Transaction last = writes.payment();
+        writes.commit(List.of(old));
+        writes.commit(List.of(last));
+        writes.lock(writes.payment());
+        flush(source);
+        List<Write> own = writeEverything(store, new StoreWrites(1));
+
+        importSnapshot(store, source);
+
+        StoredChain found = start(store);
+        FinalityStore finality = found.finality();
+        assertThat(found.head()).isEqualTo(writes.model().head());
+        assertThat(found.lowest()).isEqualTo(2);
+        assertThat(found.blocks().block(1)).isEmpty();
+        assertThat(found.blocks().block(2)).contains(writes.model().block(2));
+        assertThat(found.unspent().find(new OutPoint(old.txid(), 0))).isPresent();
+        assertThat(found.unspent().find(old.spends().getFirst())).isEmpty();
+        assertThat(
+                        List.of(
+                                finality.isInBlock(old.txid()),
+                                finality.isSpent(old.spends().getFirst())))
+                .containsOnly(false);
+        assertThat(
+                        List.of(
+                                finality.isInBlock(last.txid()),
+                                finality.isSpent(last.spends().getFirst())))
+                .containsOnly(true);
+        assertThat(finality.pending()).containsExactly(lockedPayment(own));
+        assertThat(finality.lock(lockedPayment(own).spends().getLast())).isPresent();
+        assertThat(finality.certificate(lockedPayment(own).txid())).isEmpty();
+        assertThat(finality.reportedPayments()).isEmpty();
+        assertThat(finality.adopted()).isZero();
+        assertThat(found.record()).isPresent();
+        assertThat(found.recovery().completed()).hasSize(1);
+    }
+
+    @Test
+    void aSnapshotImportMakesTheKeyAbstainUntilItsChainIsBackAtTheOldHead() {
+        S source = started();
+        S store = started();
+        StoreWrites others = new StoreWrites(1);
+        others.commit(List.of());
+        write(source, others.takeBatch());
+        commitEmpty(store, 7);
+
+        importSnapshot(store, source);
+
+        assertThat(start(store).finality().abstainsThrough()).isEqualTo(6);
+    }
+
+    @Test
+    void aRewindEndsTheAbstentionAndTheHandoverAndKeepsTheLocks() {
+        S store = started();
+        List<Write> own = writeEverything(store, writes);
+
+        rewind(store);
+
+        StoredChain found = start(store);
+        assertThat(found.record()).contains(ConsensusRecord.committed(1));
+        assertThat(found.finality().abstainsThrough()).isZero();
+        assertThat(found.finality().adopted()).isEqualTo(found.membership().number());
+        assertThat(found.finality().pending()).containsExactly(lockedPayment(own));
+        assertThat(found.recovery().completed()).hasSize(1);
+    }
+
+    @Test
+    void everyRepairRemembersTheLatestLockHandoverUntilItEndsOrIsRewound() {
+        S source = started();
+        commitEmpty(source, 1);
+        List<Consumer<S>> repairs =
+                List.of(
+                        this::resync,
+                        store -> restore(store, source),
+                        store -> importSnapshot(store, source));
+        for (Consumer<S> repair : repairs) {
+            S store = started();
+            write(store, List.of(new Write.Adopted(3)));
+
+            repair.accept(store);
+            assertThat(start(store).finality().adoptedBeforeRepair()).isEqualTo(3);
+            write(store, List.of(new Write.Adopted(2)));
+            repair.accept(store);
+            assertThat(start(store).finality().adoptedBeforeRepair()).isEqualTo(3);
+
+            write(store, List.of(new Write.RepairEnded(), new Write.Adopted(1)));
+            assertThat(start(store).finality().adoptedBeforeRepair()).isZero();
+
+            repair.accept(store);
+            rewind(store);
+            assertThat(start(store).finality().adoptedBeforeRepair()).isZero();
+        }
+    }
+
+    @Test
     void aFurtherRepairNeverShortensTheAbstention() {
         S store = started();
         commitEmpty(store, 7);
@@ -346,6 +454,14 @@ public abstract class StoreContract<S> {
                         .isFalse();
             }
         }
+    }
+
+    private static Transaction lockedPayment(List<Write> written) {
+        return written.stream()
+                .filter(Write.Lock.class::isInstance)
+                .map(write -> ((Write.Lock) write).transaction())
+                .findFirst()
+                .orElseThrow();
     }
 
     private static long adopted(List<Write> written) {

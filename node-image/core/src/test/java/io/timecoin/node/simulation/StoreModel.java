@@ -95,6 +95,8 @@ final class StoreModel {
                 reported.put(payment.txid(), payment);
             }
             case Write.DeleteReported(var txid, _) -> reported.remove(txid);
+            // Only a repair sets what it clears.
+            case Write.RepairEnded() -> {}
             case Write.ClearReported() -> reported.clear();
             case Write.Adopted(long set) -> adopted = set;
             case Write.Abstain(long through) -> abstainsThrough = through;

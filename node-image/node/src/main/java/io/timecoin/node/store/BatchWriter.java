@@ -113,9 +113,15 @@ public final class BatchWriter {
             case Write.SaveReported(var payment) -> ReportedPaymentTable.put(writes, payment);
             case Write.DeleteReported(var txid, var awaited) ->
                     ReportedPaymentTable.delete(writes, txid, awaited);
+            case Write.RepairEnded() ->
+                    writes.delete(Column.CONSENSUS, LedgerStore.ADOPTED_BEFORE_REPAIR);
             case Write.ClearReported() -> ReportedPaymentTable.clear(writes);
-            case Write.Abstain(long through) ->
-                    writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(through));
+            case Write.Abstain(long through) -> {
+                writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(through));
+                if (through == 0) {
+                    writes.delete(Column.CONSENSUS, LedgerStore.ADOPTED_BEFORE_REPAIR);
+                }
+            }
             case Write.Adopted(long set) ->
                     writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(set));
             case Write.SaveCertificate(FinalityCertificate proof) when hasJournal ->

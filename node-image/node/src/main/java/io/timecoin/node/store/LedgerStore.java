@@ -48,6 +48,9 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     static final Bytes ABSTAINS = Bytes.utf8("abstains-through");
 
     /** Stored with the consensus record, for the same reasons. */
+    static final Bytes ADOPTED_BEFORE_REPAIR = Bytes.utf8("adopted-before-repair");
+
+    /** Stored with the consensus record, for the same reasons. */
     static final Bytes RECOVERY = Bytes.utf8("recovery");
 
     /** Outputs read at once, a few hundred bytes each. */
@@ -370,6 +373,20 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                         Column.CONSENSUS,
                         ABSTAINS,
                         () -> "the end of the abstention",
+                        StoreCodec::toHeight)
+                .orElse(0L);
+    }
+
+    @Override
+    public long adoptedBeforeRepair() {
+        return adoptedBeforeRepair(rows);
+    }
+
+    static long adoptedBeforeRepair(RowReader rows) {
+        return rows.get(
+                        Column.CONSENSUS,
+                        ADOPTED_BEFORE_REPAIR,
+                        () -> "the set of the locks before a repair",
                         StoreCodec::toHeight)
                 .orElse(0L);
     }

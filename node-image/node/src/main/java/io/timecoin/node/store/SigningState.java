@@ -113,15 +113,29 @@ public final class SigningState {
             signingPart(() -> Journal.read(rows).evictBelow(Long.MAX_VALUE).signingState())
                     .ifPresent(entries::addAll);
             long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
+            long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
+            long everAdopted =
+                    Math.max(
+                            adopted,
+                            signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L));
+            entries.removeIf(entry ->
+                    entry.column() == Column.CONSENSUS
+                            && entry.key().equals(LedgerStore.ADOPTED_BEFORE_REPAIR));
+            // It vouches for the locks, which may just have been dropped.
+            if (everAdopted > 0 && !hasForgotten && !isOfAnotherChain(rows)) {
+                entries.add(
+                        new Entry(
+                                Column.CONSENSUS,
+                                LedgerStore.ADOPTED_BEFORE_REPAIR,
+                                StoreCodec.key(everAdopted)));
+            }
             Optional<ConsensusRecord> record =
                     signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
 
             Optional<Long> head = isOfAnotherChain(rows) ? Optional.of(0L) : head(rows);
             if (head.isPresent() && !hasForgotten) {
                 return new SigningState(
-                        entries,
-                        Abstention.afterRepair(stored, head.get()),
-                        unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L));
+                        entries, Abstention.afterRepair(stored, head.get()), adopted);
             }
             // The store's own heights count too, in case the clock is behind.
             long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));

@@ -26,6 +26,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.masternode.MasternodeTier;
@@ -271,7 +272,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public boolean mayApprove() {
-        return false;
+    public KeyState keyState() {
+        return KeyState.caughtUp(false);
     }
 }

@@ -4,12 +4,14 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.simulation.StoreContract;
 import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.backup.Snapshot;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ChainStoreContractTest extends StoreContract<Path> {
     private static final StoreIdentity IDENTITY = new StoreIdentity(GENESIS, KEY);
+    private static final ChainVerifier VERIFIER =
+            new ChainVerifier(GENESIS, (_, _, _) -> true, Optional.empty(), List.of());
 
     private final int format;
     private final Map<Path, ChainStore> running = new HashMap<>();
@@ -88,9 +92,21 @@ class ChainStoreContractTest extends StoreContract<Path> {
         stop(directory);
         Path backup = create();
         Backup.create(source, backup, IDENTITY);
-        ChainVerifier verifier =
-                new ChainVerifier(GENESIS, (_, _, _) -> true, Optional.empty(), List.of());
-        Backup.restore(backup, directory, IDENTITY, verifier, false);
+        Backup.restore(backup, directory, IDENTITY, VERIFIER, false);
+    }
+
+    @Override
+    protected void importSnapshot(Path directory, Path source) {
+        stop(directory);
+        Path file = create();
+        Snapshot.export(source, file, GENESIS, OptionalLong.empty(), _ -> {});
+        Snapshot.restore(file, directory, IDENTITY, VERIFIER, false, _ -> {});
+    }
+
+    @Override
+    protected void rewind(Path directory) {
+        stop(directory);
+        Backup.rewind(directory, IDENTITY);
     }
 
     private ChainStore store(Path directory) {

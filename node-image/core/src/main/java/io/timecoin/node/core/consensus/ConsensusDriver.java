@@ -111,13 +111,6 @@ public final class ConsensusDriver {
         this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
     }
 
-    /** Whether this node's key may approve payments, provided that it is a voter's. */
-    public boolean mayApprove() {
-        return halted.isEmpty()
-                && suspended.isEmpty()
-                && protection.allowsApprovals(chain.height());
-    }
-
     /** Returns the double-signing protection of this node's key. */
     public DoubleSignProtection abstention() {
         return protection;
@@ -361,8 +354,12 @@ public final class ConsensusDriver {
 
     /** Whether this node holds the block of the current height, and is still validating or encoding. */
     public boolean isProcessing(long height, Hash hash) {
-        return block(height, hash).isPresent()
-                && (checks.isPaused() || decision(height).isPresent());
+        return block(height, hash).isPresent() && isProcessing();
+    }
+
+    /** Whether this node is validating or encoding any block. */
+    public boolean isProcessing() {
+        return checks.isPaused() || decision(chain.height() + 1).isPresent();
     }
 
     private Optional<CertifiedBlock> decision(long height) {

@@ -64,6 +64,9 @@ public sealed interface Write extends NodeEffect {
     /** Records that the locks of all voter sets before this one have been taken over. */
     record Adopted(long set) implements Write {}
 
+    /** Forgets the lock handover that preceded a repair, because a voter set has begun above the old head. */
+    record RepairEnded() implements Write {}
+
     /** Stores a payment that a lock report names. */
     record SaveReported(ReportedPayment payment) implements Write {}
 
@@ -73,7 +76,7 @@ public sealed interface Write extends NodeEffect {
     /** Deletes all reported payments. */
     record ClearReported() implements Write {}
 
-    /** Records that the key approves no payments up to this height, because it lacks earlier locks or blocks; 0 clears it. */
+    /** Records that the key approves no payments up to this height, because it lacks earlier locks or blocks. 0 clears that and all else that a repair has noted. */
     record Abstain(long through) implements Write {}
 
     /** Replaces the stored recovery state. */

@@ -30,6 +30,7 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerInfo;
@@ -46,7 +47,7 @@ import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Connects the {@link Finality} state machine to the chain and the peers. */
 public final class FinalityDriver implements FinalityChain {
@@ -63,7 +64,7 @@ public final class FinalityDriver implements FinalityChain {
     private final SignatureVerifier signatures;
     private final BlockBudget budget;
     private final VoterActivity activity;
-    private final BooleanSupplier mayApprove;
+    private final Supplier<KeyState> keyState;
     private final Step<NodeEffect> step;
     private final FutureFinalityBuffer early = new FutureFinalityBuffer();
     private final LockReportLimiter reportRequests = new LockReportLimiter();
@@ -75,7 +76,6 @@ public final class FinalityDriver implements FinalityChain {
     private List<Hash> lackedByBlocks = List.of();
     private List<Hash> lackedByProposals = List.of();
 
-    /** Creates the driver; {@code mayApprove} returns whether this node has caught up and its key may sign. */
     public FinalityDriver(
             NodeSettings settings,
             LocalChain chain,
@@ -85,7 +85,7 @@ public final class FinalityDriver implements FinalityChain {
             SignatureVerifier signatures,
             BlockBudget budget,
             VoterActivity activity,
-            BooleanSupplier mayApprove,
+            Supplier<KeyState> keyState,
             Step<NodeEffect> step) {
         this.chain = chain;
         this.peers = peers;
@@ -93,7 +93,7 @@ public final class FinalityDriver implements FinalityChain {
         this.signatures = signatures;
         this.budget = budget;
         this.activity = activity;
-        this.mayApprove = mayApprove;
+        this.keyState = keyState;
         this.step = step;
         this.genesis = settings.genesis();
         this.ancestorLimit = new AncestorLimitPolicy(settings.local().signer().publicKey(), chain);
@@ -143,8 +143,8 @@ public final class FinalityDriver implements FinalityChain {
     }
 
     @Override
-    public boolean mayApprove() {
-        return mayApprove.getAsBoolean();
+    public KeyState keyState() {
+        return keyState.get();
     }
 
     /** Returns the state machine, for queries about pending and final transactions. */
@@ -362,6 +362,7 @@ public final class FinalityDriver implements FinalityChain {
                     step.add(new Write.SaveReported(payment));
             case FinalityEffect.DeleteReported(Hash txid, Hash awaited) ->
                     step.add(new Write.DeleteReported(txid, awaited));
+            case FinalityEffect.RepairEnded() -> step.add(new Write.RepairEnded());
             case FinalityEffect.ClearReported() -> step.add(new Write.ClearReported());
             case FinalityEffect.Report(LockReport report) ->
                     peers.broadcastToMembers(FinalityWire.toWire(report));

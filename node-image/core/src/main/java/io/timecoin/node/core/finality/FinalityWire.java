@@ -107,7 +107,8 @@ public final class FinalityWire {
                 : Optional.empty();
     }
 
-    static FinalityProof toWire(
+    /** Returns the wire form of a payment, with its certificate if it has one. */
+    public static FinalityProof toWire(
             Transaction transaction, Optional<FinalityCertificate> certificate) {
         return new FinalityProof(transaction, certificate.map(FinalityWire::toWire));
     }

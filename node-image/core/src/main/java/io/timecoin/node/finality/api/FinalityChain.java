@@ -37,6 +37,6 @@ public interface FinalityChain {
         return rules().allowsLongChains();
     }
 
-    /** Whether this node may approve payments now: it has caught up and has not lost any of its locks. */
-    boolean mayApprove();
+    /** Returns what the rest of the node knows about its key. */
+    KeyState keyState();
 }

@@ -31,6 +31,9 @@ public sealed interface FinalityEffect {
     /** Persist, together with the preceding locks, that the lock handover for this set is complete. */
     record Adopted(long set) implements FinalityEffect {}
 
+    /** Persist that {@link FinalityStore#adoptedBeforeRepair} no longer applies. */
+    record RepairEnded() implements FinalityEffect {}
+
     /** Persist a reported payment. */
     record KeepReported(ReportedPayment payment) implements FinalityEffect {}
 

@@ -46,4 +46,10 @@ public interface FinalityStore {
 
     /** Returns the last height at which the key must not approve payments because it lacks earlier locks or blocks, or 0. */
     long abstainsThrough();
+
+    /**
+     * Returns the latest voter set whose lock handover the key had completed before a repair, or 0. It may have approved in that
+     * set, although it has to take the locks over again.
+     */
+    long adoptedBeforeRepair();
 }

@@ -8,6 +8,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.gate.ApprovalGate;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingState;
@@ -37,6 +38,7 @@ public final class Approvals {
     private final Optional<Signer> own;
     private final Mempool mempool;
     private final BufferedStore store;
+    private final ApprovalGate gate;
     private final LockHandover handover;
     private final Step<FinalityEffect> step;
     private final Consumer<ApprovalBatch> signed;
@@ -53,6 +55,7 @@ public final class Approvals {
             Optional<Signer> own,
             Mempool mempool,
             BufferedStore store,
+            ApprovalGate gate,
             LockHandover handover,
             Step<FinalityEffect> step,
             Consumer<ApprovalBatch> signed) {
@@ -61,6 +64,7 @@ public final class Approvals {
         this.own = own;
         this.mempool = mempool;
         this.store = store;
+        this.gate = gate;
         this.handover = handover;
         this.step = step;
         this.signed = signed;
@@ -97,7 +101,7 @@ public final class Approvals {
 
     /** Schedules the next batch if approvals are queued and allowed. */
     public void arm() {
-        if (!armed && !wished.isEmpty() && areAllowed()) {
+        if (!armed && !wished.isEmpty() && gate.allowsApprovals()) {
             armed = true;
             step.add(new FinalityEffect.Arm(FinalityTimer.APPROVE, untilNext()));
         }
@@ -115,7 +119,7 @@ public final class Approvals {
     /** Approves the queued transactions; called when the batch timer fires. */
     public void flush() {
         armed = false;
-        if (areAllowed()) {
+        if (gate.allowsApprovals()) {
             List<Hash> gathered = List.copyOf(wished);
             wished.clear();
             next = step.now().plus(BATCH_INTERVAL);
@@ -125,14 +129,14 @@ public final class Approvals {
 
     /** Resends approvals with a new signature. */
     public void resend(List<Hash> txids) {
-        if (areAllowed()) {
+        if (gate.allowsApprovals()) {
             approve(txids);
         }
     }
 
     /** Returns batches that repeat at most {@code limit} of this node's latest approvals, parents first. */
     public List<ApprovalBatch> newest(int limit) {
-        if (!mayApprove()) {
+        if (!gate.allowsRepeats()) {
             return List.of();
         }
         List<Hash> txids =
@@ -147,18 +151,11 @@ public final class Approvals {
                 .toList();
     }
 
-    private boolean areAllowed() {
-        return mayApprove() && !mempool.isBusy(chain.blockBytes());
-    }
-
-    private boolean mayApprove() {
-        return chain.mayApprove()
-                && handover.allowsApprovals()
-                && own.filter(signer -> chain.members().contains(signer.publicKey())).isPresent();
-    }
-
+    /** A commit deletes the lock of a rival, while the payments of its block stay in the mempool for a few slices. */
     private boolean isApprovable(PendingTransaction pending) {
-        return !(pending.state() instanceof PendingState.Waiting) && mayLock(pending);
+        return pending.isUnconfirmed()
+                && !(pending.state() instanceof PendingState.Waiting)
+                && mayLock(pending);
     }
 
     /** Locks first, then signs, so that the locks are on disk before the approvals are sent. */

@@ -64,7 +64,9 @@ final class LockConflicts {
                 transaction.spends().stream()
                         .flatMap(spend -> conflictingTxid(spend, txid).stream())
                         .toList();
-        if (isApproving) {
+        // A takeover that a repair repeats meets the rivals of the current set, which is no cause
+        // for alarm.
+        if (isApproving && store.adoptedBeforeRepair() == 0) {
             reportConflicts(transaction);
         }
         boolean isFinal = locked.isFinal(txid);
@@ -86,7 +88,7 @@ final class LockConflicts {
                                         && (isContested(spend)
                                                 || conflictingTxid(spend, txid).isPresent()))
                         .toList();
-        if (isApproving && locked.find(txid).isEmpty()) {
+        if (isApproving && transaction.spends().stream().noneMatch(spend -> holds(txid, spend))) {
             unapproved.add(txid);
         }
         lock(transaction);
@@ -161,12 +163,13 @@ final class LockConflicts {
                 .map(OutputLock::txid);
     }
 
+    private boolean holds(Hash txid, OutPoint spend) {
+        return store.lock(spend).map(OutputLock::txid).equals(Optional.of(txid));
+    }
+
     private void lock(Transaction transaction) {
         Hash txid = transaction.txid();
-        boolean holdsAll =
-                transaction.spends().stream()
-                        .allMatch(spend ->
-                                store.lock(spend).map(OutputLock::txid).equals(Optional.of(txid)));
+        boolean holdsAll = transaction.spends().stream().allMatch(spend -> holds(txid, spend));
         if (!holdsAll || locked.find(txid).isEmpty()) {
             locked.add(transaction);
         }

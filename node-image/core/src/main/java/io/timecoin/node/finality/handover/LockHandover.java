@@ -13,6 +13,7 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.finality.gate.ApprovalGate;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.step.Slices;
@@ -52,6 +53,7 @@ public final class LockHandover {
     private final Optional<Signer> own;
     private final BufferedStore store;
     private final LockedTransactions locked;
+    private final ApprovalGate gate;
     private final Slices slices;
     private final Step<FinalityEffect> step;
     private final Reporters reporters;
@@ -73,6 +75,7 @@ public final class LockHandover {
             Optional<Signer> own,
             BufferedStore store,
             LockedTransactions locked,
+            ApprovalGate gate,
             Slices slices,
             Step<FinalityEffect> step,
             Consumer<Transaction> readmit) {
@@ -81,6 +84,7 @@ public final class LockHandover {
         this.own = own;
         this.store = store;
         this.locked = locked;
+        this.gate = gate;
         this.slices = slices;
         this.step = step;
         this.reporters = new Reporters(chain);
@@ -95,9 +99,9 @@ public final class LockHandover {
         return adopted() == chain.set();
     }
 
-    /** Whether the handover is complete and no reported payment is due for its check. */
-    public boolean allowsApprovals() {
-        return isComplete() && takeover.isIdle();
+    /** Whether a reported payment is due for its check. */
+    public boolean hasUncheckedReports() {
+        return !takeover.isIdle();
     }
 
     /** Returns the latest set for which this node has taken over the locks of all earlier sets. */
@@ -111,16 +115,12 @@ public final class LockHandover {
     }
 
     /** Describes what an incomplete handover is waiting for, as a sentence fragment about the node. */
-    public Optional<String> blockedReason() {
-        if (isComplete()) {
-            return Optional.empty();
-        }
+    public String describeWait() {
         long last = chain.set() - 1;
-        return Optional.of(
-                "waits for lock reports from the previous voter set: %d of %d received"
-                        .formatted(
-                                reporters.countOf(last, reportersOf(last, _ -> true)),
-                                chain.setOf(last).map(MemberSet::size).orElse(0)));
+        return "waits for lock reports from the previous voter set: %d of %d received"
+                .formatted(
+                        reporters.countOf(last, reportersOf(last, _ -> true)),
+                        chain.setOf(last).map(MemberSet::size).orElse(0));
     }
 
     /** Restores the state from the store. */
@@ -137,7 +137,7 @@ public final class LockHandover {
 
     /** Handles a committed block. Called before {@link #setChanged}. */
     public void committed(Block block) {
-        locked.onBlock();
+        locked.refresh();
         List<ReceivedReport> open = reports.all();
         if (!open.isEmpty() || !reported.isEmpty()) {
             for (Transaction transaction : block.transactions()) {
@@ -272,17 +272,22 @@ public final class LockHandover {
      * ignored, because a former voter may have sold its key.
      */
     public void onCertificate(FinalityCertificate certificate, Optional<Transaction> transaction) {
-        boolean isOld = certificate.set() < Math.min(adopted(), chain.set() - 1);
+        boolean isOld = certificate.set() < Math.min(everAdopted(), chain.set() - 1);
         if (!isOld || transaction.filter(conflicts::isContested).isPresent()) {
             locked.storeOldCertificate(certificate);
             transaction.ifPresent(conflicts::onCertificate);
         }
     }
 
+    /** Returns the latest set in which the key may have approved. A repair makes it repeat takeovers that it had completed. */
+    private long everAdopted() {
+        return Math.max(adopted(), store.adoptedBeforeRepair());
+    }
+
     private boolean reportsOn(long set) {
         return set <= adopted()
                 && set < chain.set()
-                && chain.mayApprove()
+                && gate.allowsReports()
                 && own.map(Signer::publicKey)
                         .filter(key ->
                                 reporters.votedIn(set, key)
@@ -370,12 +375,14 @@ public final class LockHandover {
     }
 
     private void run(long bytes) {
-        takeover.run(bytes, isComplete());
+        takeover.run(bytes, chain.set() <= everAdopted());
         if (takingOver.isPresent() && takeover.isIdle()) {
             store.adopt(takingOver.getAsLong() + 1);
             takingOver = OptionalLong.empty();
             reportedExpireAt = step.now().plus(REPORTED_RETENTION);
             reports.pruneBefore(adopted());
+            // A certificate of the new set may have locked a reported payment before its check.
+            locked.refresh();
             report();
             tryTakeover();
         }

@@ -82,7 +82,8 @@ public final class LockedTransactions {
         txids = Optional.empty();
     }
 
-    void onBlock() {
+    /** Makes {@link #txids()} read the store again. */
+    void refresh() {
         txids = Optional.empty();
     }
 

@@ -54,12 +54,14 @@ public final class BufferedStore implements FinalityStore {
     private final Step<FinalityEffect> step;
     private Buffer buffer = new Buffer();
     private long adopted;
+    private long adoptedBeforeRepair;
 
     /** Creates an empty buffer over the store; writes become effects of the step. */
     public BufferedStore(FinalityStore disk, Step<FinalityEffect> step) {
         this.disk = disk;
         this.step = step;
         this.adopted = disk.adopted();
+        this.adoptedBeforeRepair = disk.adoptedBeforeRepair();
     }
 
     /** Empties the buffer. Call it only when the store holds all earlier effects. */
@@ -119,6 +121,14 @@ public final class BufferedStore implements FinalityStore {
     public void adopt(long set) {
         adopted = set;
         step.add(new FinalityEffect.Adopted(set));
+    }
+
+    /** Forgets the lock handover that preceded a repair, if there was one. */
+    public void endRepair() {
+        if (adoptedBeforeRepair > 0) {
+            adoptedBeforeRepair = 0;
+            step.add(new FinalityEffect.RepairEnded());
+        }
     }
 
     /** Makes a block visible to {@link #isInBlock} and {@link #isSpent}. The chain writes it. */
@@ -208,6 +218,11 @@ public final class BufferedStore implements FinalityStore {
     @Override
     public long abstainsThrough() {
         return disk.abstainsThrough();
+    }
+
+    @Override
+    public long adoptedBeforeRepair() {
+        return adoptedBeforeRepair;
     }
 
     /** Whether the disk has the last word on this reported payment. */

@@ -1,0 +1,22 @@
+package io.timecoin.node.finality.api;
+
+/**
+ * What consensus, sync and recovery know about this node's key.
+ *
+ * @param isHalted it has stopped signing permanently
+ * @param isRecovering it has signed a recovery statement, or lacks the blocks of an accepted recovery
+ * @param isBehind it has not caught up with its peers
+ * @param isSyncing it is fetching blocks or asking for heights, if only for a moment
+ * @param isIntact for each earlier approval, its store holds the lock or the block that spent the coin
+ */
+public record KeyState(
+        boolean isHalted,
+        boolean isRecovering,
+        boolean isBehind,
+        boolean isSyncing,
+        boolean isIntact) {
+    /** Returns the state of a node that runs normally and has caught up. */
+    public static KeyState caughtUp(boolean isIntact) {
+        return new KeyState(false, false, false, false, isIntact);
+    }
+}

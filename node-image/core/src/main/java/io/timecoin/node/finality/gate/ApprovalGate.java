@@ -1,0 +1,88 @@
+package io.timecoin.node.finality.gate;
+
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.finality.api.KeyState;
+import io.timecoin.node.finality.mempool.Mempool;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Answers whether this node's key may approve payments now, and if not, why. A voter refuses a rival by its lock, so the gate stays
+ * closed whenever a lock may be absent (finality.md, When a lock is absent). Every approval and lock report passes it.
+ */
+public final class ApprovalGate {
+    private static final List<ApprovalObstacle> OBSTACLES = List.of(ApprovalObstacle.values());
+
+    private final FinalityChain chain;
+    private final Optional<PublicKey> own;
+    private final FinalityStore store;
+    private final Mempool mempool;
+    private final BooleanSupplier hasUncheckedReports;
+
+    /** @param own this node's key, if it is a masternode */
+    public ApprovalGate(
+            FinalityChain chain,
+            Optional<PublicKey> own,
+            FinalityStore store,
+            Mempool mempool,
+            BooleanSupplier hasUncheckedReports) {
+        this.chain = chain;
+        this.own = own;
+        this.store = store;
+        this.mempool = mempool;
+        this.hasUncheckedReports = hasUncheckedReports;
+    }
+
+    /** Returns all that keeps the key from approving, in the order of {@link ApprovalObstacle}; empty if it may approve. */
+    public List<ApprovalObstacle> obstacles() {
+        KeyState key = chain.keyState();
+        return OBSTACLES.stream().filter(obstacle -> applies(obstacle, key)).toList();
+    }
+
+    /** Whether the key may lock and approve payments. */
+    public boolean allowsApprovals() {
+        return isClearOf(_ -> true);
+    }
+
+    /** Whether the key may sign its approvals again, which adds nothing to a backlog. */
+    public boolean allowsRepeats() {
+        return isClearOf(obstacle -> obstacle != ApprovalObstacle.BACKLOG);
+    }
+
+    /** Whether the key may report its locks. The next voter set waits for that, also from a voter that has left. */
+    public boolean allowsReports() {
+        return isClearOf(obstacle ->
+                switch (obstacle) {
+                    case HALTED, RECOVERY, BEHIND, STORE_INCOMPLETE, SYNCING -> true;
+                    case NOT_A_VOTER, HANDOVER, BACKLOG, UNCHECKED_REPORTS -> false;
+                });
+    }
+
+    private boolean isClearOf(Predicate<ApprovalObstacle> counts) {
+        KeyState key = chain.keyState();
+        for (ApprovalObstacle obstacle : OBSTACLES) {
+            if (counts.test(obstacle) && applies(obstacle, key)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean applies(ApprovalObstacle obstacle, KeyState key) {
+        return switch (obstacle) {
+            case NOT_A_VOTER -> own.filter(chain.members()::contains).isEmpty();
+            case HALTED -> key.isHalted();
+            case RECOVERY -> key.isRecovering();
+            case BEHIND -> key.isBehind();
+            case STORE_INCOMPLETE -> !key.isIntact();
+            case HANDOVER -> store.adopted() != chain.set();
+            case BACKLOG -> mempool.isBusy(chain.blockBytes());
+            case SYNCING -> key.isSyncing();
+            case UNCHECKED_REPORTS -> hasUncheckedReports.getAsBoolean();
+        };
+    }
+}
