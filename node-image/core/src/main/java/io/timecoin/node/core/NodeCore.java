@@ -306,6 +306,7 @@ public final class NodeCore implements StateMachine {
             case NodeTimer.Consensus(var timeout) -> {
                 chainMessages.resumeProposals();
                 driver.timedOut(timeout);
+                sync.pollIfOverdue();
             }
             case NodeTimer.Finality(var finalityTimer) -> finality.timedOut(finalityTimer);
             case NodeTimer.Sync(var syncTimer) -> sync.timedOut(syncTimer);

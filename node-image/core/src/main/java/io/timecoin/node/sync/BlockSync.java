@@ -49,6 +49,7 @@ public final class BlockSync {
     private final SyncPeers peers = new SyncPeers();
     private final BlockFetcher fetcher;
     private long head;
+    private long polls;
     private long proven;
     private long committed;
     private boolean asking = true;
@@ -185,6 +186,15 @@ public final class BlockSync {
     /** Requests every peer's chain height. */
     public List<SyncEffect> requestAllStatuses() {
         return peers.ids(_ -> true).stream().<SyncEffect>map(RequestStatus::new).toList();
+    }
+
+    /** Requests one peer's chain height, and another's the next time. Voters know best, if any is connected. */
+    public List<SyncEffect> requestNextStatus() {
+        List<ConnectionId> voters = peers.ids(SyncPeer::member);
+        List<ConnectionId> all = voters.isEmpty() ? peers.ids(_ -> true) : voters;
+        return all.isEmpty()
+                ? List.of()
+                : List.of(new RequestStatus(all.get(Math.floorMod(polls++, all.size()))));
     }
 
     /** Whether a request for blocks above the head is in flight to this peer. */

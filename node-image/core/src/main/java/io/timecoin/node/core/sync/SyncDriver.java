@@ -25,6 +25,7 @@ import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.sync.Backfill;
 import io.timecoin.node.sync.BlockSync;
@@ -47,6 +48,9 @@ import java.util.function.Consumer;
 public final class SyncDriver {
     private static final String WRONG_BLOCK = "its certificate is of another block";
 
+    /** Several times what a healthy network takes to decide. */
+    private static final Duration OVERDUE_AFTER = Duration.ofSeconds(5);
+
     private final LocalChain chain;
     private final FinalityDriver finality;
     private final ConsensusDriver driver;
@@ -59,6 +63,7 @@ public final class SyncDriver {
     private final boolean mirror;
     private final BlockSync sync;
     private final SyncProgress progress = new SyncProgress();
+    private Instant polledAt = Instant.MIN;
 
     /** Creates a driver; {@code peerTable} handles an event at once, and may call {@link #peerGone}. */
     public SyncDriver(
@@ -135,6 +140,22 @@ public final class SyncDriver {
     /** Requests the chain status of every peer. */
     public void askAll() {
         perform(sync.requestAllStatuses());
+    }
+
+    /**
+     * Asks a peer for its height if the next block is overdue and this node casts no votes. A voter that has missed a block gets its
+     * certificate in reply to them; any other node would wait for a whole block interval.
+     */
+    public void pollIfOverdue() {
+        boolean votes =
+                chain.members().contains(own) && driver.abstention().abstainsThrough().isEmpty();
+        if (!votes
+                && !driver.isProcessing()
+                && driver.hasWaited(OVERDUE_AFTER, step.now())
+                && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
+            polledAt = step.now();
+            perform(sync.requestNextStatus());
+        }
     }
 
     /** Updates sync with the current height and reports progress. */
