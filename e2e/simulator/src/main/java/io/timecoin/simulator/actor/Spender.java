@@ -181,6 +181,12 @@ public final class Spender {
         }
     }
 
+    /** The same, to each of these nodes that is running. */
+    void submit(Transaction transaction, List<VirtualNode> nodes) {
+        transactions.put(transaction.txid(), transaction);
+        nodes.forEach(node -> node.deliver(new NodeEvent.Submitted(0, transaction)));
+    }
+
     private Transaction payment(Utxo coin) {
         long rest = coin.value() - coin.value() / 500 - 200_000;
         Bytes script = wallet.script();

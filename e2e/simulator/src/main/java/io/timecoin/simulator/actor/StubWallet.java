@@ -12,6 +12,7 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -42,6 +43,10 @@ final class StubWallet {
                 .map(UtxoChange::utxo)
                 .filter(utxo -> utxo.value() == value)
                 .toList();
+    }
+
+    PublicKey key() {
+        return owner.publicKey();
     }
 
     Address address() {

@@ -28,9 +28,13 @@ final class EndorsementChecker implements NetworkObserver {
     private final Map<PublicKey, VirtualNode> owners = new TreeMap<>();
 
     EndorsementChecker(Genesis genesis) {
-
         this.voters = genesis.memberSet();
         this.everSeated = new TreeSet<>(voters.keys());
+    }
+
+    void rewindTo(long head, MemberSet next) {
+        height = head;
+        voters = next;
     }
 
     @Override

@@ -16,10 +16,8 @@ import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Holds one run of a scenario: its seed, its networks with their invariant checks, and its assertions. */
@@ -27,8 +25,7 @@ public final class Simulation {
     private final long seed;
     private final Random random;
     private final List<NetworkObserver> observers;
-    private final Set<VirtualNode> excused = new HashSet<>();
-    private final List<Invariants> invariants = new ArrayList<>();
+    private final List<NetworkChecks> checks = new ArrayList<>();
 
     /**
      * Creates a run.
@@ -79,47 +76,79 @@ public final class Simulation {
                 new VirtualNetwork(
                         size,
                         blockInterval,
-                        seed + invariants.size(),
+                        seed + checks.size(),
                         new AllOf(watching),
                         admission,
                         coins);
-        Invariants holding = new Invariants(network.genesis(), network.keys(), excused::contains);
-        invariants.add(holding);
-        watching.add(holding);
-        watching.add(new PaymentChecker());
-        watching.add(new ConnectionChecker());
-        watching.add(new EndorsementChecker(network.genesis()));
+        checks.add(new NetworkChecks(network.genesis(), network.keys()));
+        watching.addAll(checks.getLast().all());
         watching.addAll(observers);
         return network;
     }
 
-    /** Exempts this node's key from the double-signing check. */
+    /** Stops checking what this node signs, because it shares its key or runs on a disk snapshot. */
     public void allowDoubleSigning(VirtualNode node) {
-        excused.add(node);
+        checks.getLast().excuse(node);
     }
 
     /** Stops checking a node that leaves this chain for a rival one. */
     public void exclude(VirtualNode node) {
         node.exemptFromLiveness();
-        invariants.getLast().exclude(node);
+        checks.getLast().exclude(node);
     }
 
-    /** Erases everything that the node has stored, except its key. */
+    /** Erases everything that the node has stored, except its key. That excuses its earlier approvals, and not its votes. */
     public void loseDisk(VirtualNode node) {
         node.loseDisk();
-        invariants.getLast().allowHeightReset(node);
+        checks.getLast().lostDisk(node);
+    }
+
+    /** Excuses the votes of a lost disk too, for a key that may find none of them in recent blocks. */
+    public void forgetVotes(VirtualNode node) {
+        checks.getLast().forgetVotes(node);
     }
 
     /** Erases the node's blocks and keeps its signing state. */
     public void resetBlocks(VirtualNode node) {
         node.disk().clearBlocks();
-        invariants.getLast().allowHeightReset(node);
+        repaired(node, Situation.RESYNC);
     }
 
     /** Replaces the node's blocks with a backup's, and keeps its signing state. */
     public void restore(VirtualNode node, VirtualDisk backup) {
         node.disk().restore(backup);
-        invariants.getLast().allowHeightReset(node);
+        repaired(node, Situation.RESTORE);
+    }
+
+    /** Replaces the node's blocks with the head and UTXO set of another disk, and keeps its signing state. */
+    public void importSnapshot(VirtualNode node, VirtualDisk source) {
+        node.disk().importSnapshot(source);
+        repaired(node, Situation.SNAPSHOT_IMPORT);
+    }
+
+    private void repaired(VirtualNode node, Situation repair) {
+        checks.getLast().repaired(node);
+        reached(repair);
+    }
+
+    /** Continues the chain from a backup on these stopped nodes. That excuses all that any key has signed so far. */
+    public void rewind(List<VirtualNode> nodes, VirtualDisk backup) {
+        for (VirtualNode node : nodes) {
+            node.disk().restore(backup);
+            node.disk().rewind();
+            checks.getLast().repaired(node);
+        }
+        checks.getLast().rewindTo(backup.head().height());
+        reached(Situation.REWIND);
+    }
+
+    /** Counts a situation that an actor has brought about, and that no effect of a node shows. */
+    public void reached(Situation situation) {
+        for (NetworkObserver observer : observers) {
+            if (observer instanceof SituationCounter counter) {
+                counter.count(situation);
+            }
+        }
     }
 
     /** Makes a masternode Byzantine in consensus. */
@@ -146,12 +175,12 @@ public final class Simulation {
 
     /** Whether the node has proposed a block of its own. */
     public boolean hasProposed(VirtualNode node) {
-        return invariants.getLast().hasProposed(node);
+        return checks.getLast().hasProposed(node);
     }
 
     /** Returns the number of commits across all nodes. */
     public long commits() {
-        return invariants.stream().mapToLong(Invariants::commits).sum();
+        return checks.stream().mapToLong(NetworkChecks::commits).sum();
     }
 
     /** Like {@link VirtualNetwork#await}, and returns the elapsed time. */
@@ -187,6 +216,17 @@ public final class Simulation {
         @Override
         public void performed(VirtualNode node, NodeEffect effect) {
             observers.forEach(observer -> observer.performed(node, effect));
+        }
+
+        @Override
+        public void made(VirtualNode node, NodeEffect effect) {
+            observers.forEach(observer -> observer.made(node, effect));
+        }
+
+        @Override
+        public void stepped(
+                VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
+            observers.forEach(observer -> observer.stepped(node, event, effects, uptime));
         }
     }
 }

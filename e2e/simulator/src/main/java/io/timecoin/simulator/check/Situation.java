@@ -24,7 +24,23 @@ public enum Situation {
     /** A reported payment arrives in the tick that checks it, so the store does not have it yet. */
     TAKEOVER_OF_UNWRITTEN_PAYMENT,
     DUPLICATE_CONNECTION_DURING_SYNC,
-    SYNC_CLOSES_PEER;
+    SYNC_CLOSES_PEER,
+    /** Nodes get different payments that share some of their inputs. */
+    OVERLAPPING_RIVALS,
+    LATE_RIVAL,
+    /** A voter stops because the others have granted it. */
+    GRACEFUL_STOP,
+    RESYNC,
+    RESTORE,
+    SNAPSHOT_IMPORT,
+    DISK_SNAPSHOT,
+    REWIND,
+    RECOVERY,
+    WITHDRAWN_STATEMENT,
+    ENDORSEMENT,
+    QUIET_TEN_MINUTES,
+    QUIET_HOUR,
+    QUIET_DAY;
 
     /** Returns the name in reports. */
     public String label() {

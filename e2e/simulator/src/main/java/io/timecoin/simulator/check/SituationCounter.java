@@ -8,10 +8,12 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.shutdown.ShutdownReason;
 import io.timecoin.node.sync.SyncTimer;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
 import io.timecoin.simulator.network.NetworkObserver;
@@ -78,6 +80,9 @@ public final class SituationCounter implements NetworkObserver {
                 NodeEvent.Peers(PeerEvent.MessageReceived(_, CompactProposal proposal))) {
             progress.hasLargeProposal =
                     proposal.txids().size() >= node.config().slices().deferredTransactions();
+        } else if (event instanceof NodeEvent.Endorsed(Set<NodeId> endorsed)
+                && !endorsed.isEmpty()) {
+            count(Situation.ENDORSEMENT);
         }
     }
 
@@ -110,6 +115,8 @@ public final class SituationCounter implements NetworkObserver {
                     count(Situation.DUPLICATE_CONNECTION_DURING_SYNC);
             case NodeAction.Close close when close.reason() == CloseReason.BAD_BLOCKS ->
                     count(Situation.SYNC_CLOSES_PEER);
+            case NodeEffect.Stop(ShutdownReason reason) when reason == ShutdownReason.SPARED ->
+                    count(Situation.GRACEFUL_STOP);
             case Write _, NodeAction _, NodeEffect.Restart _, NodeEffect.Stop _ -> {}
         }
     }
@@ -138,7 +145,7 @@ public final class SituationCounter implements NetworkObserver {
         return processes.computeIfAbsent(node, _ -> new Progress());
     }
 
-    private void count(Situation situation) {
+    void count(Situation situation) {
         counts.merge(situation, 1L, Long::sum);
     }
 }

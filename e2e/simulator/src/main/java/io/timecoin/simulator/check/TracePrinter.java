@@ -8,7 +8,7 @@ import java.io.PrintStream;
 /** Prints a line for each effect of each node. */
 public final class TracePrinter implements NetworkObserver {
     /** Maximum characters per effect; the rest of a block or certificate is not useful. */
-    private static final int LENGTH = 400;
+    private static final int LENGTH = 1_200;
 
     private final PrintStream out;
 

@@ -3,7 +3,7 @@ package io.timecoin.simulator.network;
 import java.time.Duration;
 
 /**
- * Checks liveness in every run, alongside {@code Invariants}: every node of a healthy network advances within a bounded
+ * Checks liveness in every run, alongside the checkers of safety: every node of a healthy network advances within a bounded
  * time after the last fault (consensus.md, Guarantees, guarantee 3).
  */
 final class LivenessChecker {

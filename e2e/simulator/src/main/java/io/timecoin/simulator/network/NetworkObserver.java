@@ -2,6 +2,8 @@ package io.timecoin.simulator.network;
 
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
+import java.time.Duration;
+import java.util.List;
 
 /** Observes a simulated network without changing it. */
 public interface NetworkObserver {
@@ -16,4 +18,18 @@ public interface NetworkObserver {
 
     /** Called for each effect when the event loop performs it. On a slow node, messages leave later. */
     void performed(VirtualNode node, NodeEffect effect);
+
+    /**
+     * Called for each write that has reached the disk and each action that has followed, in the order in which the core made them.
+     * {@link #performed} has seen them before, with all writes first.
+     */
+    default void made(VirtualNode node, NodeEffect effect) {}
+
+    /**
+     * Called after a node has processed an event, although a crash may still lose the effects.
+     *
+     * @param uptime of the process when it took the event, on the clock of its timers
+     */
+    default void stepped(
+            VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {}
 }

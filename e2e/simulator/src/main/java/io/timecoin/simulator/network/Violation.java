@@ -7,4 +7,16 @@ public final class Violation extends AssertionError {
     public Violation(String sentence) {
         super(sentence);
     }
+
+    public Violation(String sentence, Violation cause) {
+        super(sentence, cause);
+    }
+
+    /** Throws unless the rule holds. The sentence is formatted only then, because checks run for every signature. */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation would be a dependency
+    public static void require(boolean holds, String format, Object... arguments) {
+        if (!holds) {
+            throw new Violation(format.formatted(arguments));
+        }
+    }
 }

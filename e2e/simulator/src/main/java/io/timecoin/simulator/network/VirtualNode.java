@@ -31,6 +31,7 @@ import java.util.function.Predicate;
 /** Simulates a node: a {@link VirtualProcess} while it runs, a persistent disk, and any injected faults. */
 public final class VirtualNode implements Endpoint {
     private static final Duration STOP_GRACE = Duration.ofMinutes(10);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(1);
 
     private final VirtualNetwork network;
     private final Signer signer;
@@ -48,6 +49,8 @@ public final class VirtualNode implements Endpoint {
 
     private Optional<SoftwareFault> softwareFault = Optional.empty();
     private Consumer<ShutdownReason> whenStopped = _ -> {};
+    private Consumer<Message> eavesdropper = _ -> {};
+    private boolean isStopping;
     private boolean exemptFromLiveness;
     private boolean fakesDiskSync;
     private final CrashPlan crashes = new CrashPlan();
@@ -185,6 +188,18 @@ public final class VirtualNode implements Endpoint {
         tamperers.add((message, _) -> List.of(liar.tamper(message)));
     }
 
+    /**
+     * Makes the node Byzantine.
+     *
+     * @param tamperer turns a message for a connection into those that are sent instead
+     * @param listener sees each message that the node receives
+     */
+    public void corrupt(
+            BiFunction<Message, ConnectionId, List<Message>> tamperer, Consumer<Message> listener) {
+        tamperers.add(tamperer);
+        eavesdropper = listener;
+    }
+
     public boolean isByzantine() {
         return !tamperers.isEmpty();
     }
@@ -216,7 +231,13 @@ public final class VirtualNode implements Endpoint {
     /** Requests a graceful shutdown with a long grace period. */
     public void requestShutdown(Consumer<ShutdownReason> stopped) {
         whenStopped = stopped;
+        isStopping = true;
         deliver(new NodeEvent.ShutdownRequested(STOP_GRACE));
+    }
+
+    /** Whether its process has been asked to shut down. */
+    public boolean isStopping() {
+        return isStopping;
     }
 
     /** Injects a software fault. */
@@ -270,19 +291,23 @@ public final class VirtualNode implements Endpoint {
         }
         process.ifPresent(_ -> network.observer().ended(this));
         process = Optional.empty();
+        isStopping = false;
         network.links().disconnect(this);
     }
 
-    /** Requests a recovery step and returns the answer; neither CPU nor disk may be slow. */
+    /** Requests a recovery step and waits for the answer. */
     public RecoveryAnswer requestRecovery(RecoveryRequest request) {
         answer = Optional.empty();
         deliver(new NodeEvent.RecoveryRequested(0, request));
-        network.await(Duration.ZERO, () -> answer.isPresent(), "the request is answered");
+        network.await(ANSWER_TIMEOUT, () -> answer.isPresent(), "the request is answered");
         return answer.orElseThrow();
     }
 
     @Override
     public void deliver(NodeEvent event) {
+        if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))) {
+            eavesdropper.accept(message);
+        }
         process.ifPresent(running -> running.deliver(event));
     }
 

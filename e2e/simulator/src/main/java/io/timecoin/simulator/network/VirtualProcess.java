@@ -11,6 +11,7 @@ import io.timecoin.node.loop.StateMachine;
 import io.timecoin.node.shutdown.ShutdownReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,10 @@ final class VirtualProcess implements StateMachine {
     private final TickTimeline timeline;
     private final Inbox inbox;
     private final EventLoop loop;
+    private final long startNanos;
+
+    /** The writes and actions that the loop has yet to perform. */
+    private final List<NodeEffect> unflushed = new ArrayList<>();
 
     /** Whether a tick is running, or the thread is waking up for one. */
     private boolean isBusy;
@@ -46,6 +51,7 @@ final class VirtualProcess implements StateMachine {
         this.network = network;
         this.core = core;
         this.timeline = new TickTimeline(node, network.time());
+        this.startNanos = timeline.nanoTime();
         // Virtual links have no flow control.
         this.inbox = new Inbox(timeline, () -> {}, () -> {});
         this.loop =
@@ -79,12 +85,14 @@ final class VirtualProcess implements StateMachine {
             throw new Killed();
         }
         network.observer().beforeEvent(node, event);
+        Duration uptime = Duration.ofNanos(timeline.nanoTime() - startNanos);
         List<NodeEffect> effects = core.step(event, now);
+        network.observer().stepped(node, event, effects, uptime);
         node.cpu().onStep(effects);
         timeline.addWork();
         for (NodeEffect effect : effects) {
             switch (effect) {
-                case Write _, NodeAction _ -> {}
+                case Write _, NodeAction _ -> unflushed.add(effect);
                 case NodeEffect.Arm _, NodeEffect.Restart _ ->
                         network.observer().performed(node, effect);
                 case NodeEffect.Stop(ShutdownReason reason) -> {
@@ -114,6 +122,7 @@ final class VirtualProcess implements StateMachine {
         timeline.addWaiting(node.diskDelay());
         diesWhileSending = crash.equals(Optional.of(CrashPoint.BETWEEN_SENDS));
         if (crash.isPresent() && !diesWhileSending) {
+            surviving.forEach(write -> network.observer().made(node, write));
             throw new Killed();
         }
     }
@@ -125,6 +134,8 @@ final class VirtualProcess implements StateMachine {
             actions.forEach(action -> network.observer().performed(node, action));
             timeline.addOutput(() -> actions.forEach(node::perform));
         }
+        unflushed.forEach(effect -> network.observer().made(node, effect));
+        unflushed.clear();
         if (diesWhileSending) {
             throw new Killed();
         }

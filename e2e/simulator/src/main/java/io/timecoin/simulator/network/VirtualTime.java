@@ -50,6 +50,11 @@ public final class VirtualTime {
         now = now.minus(time);
     }
 
+    /** Moves every wall clock ahead while no timer runs, as when all hosts sleep. */
+    public void sleep(Duration time) {
+        now = now.plus(time);
+    }
+
     void after(Duration delay, Runnable action) {
         plan.add(new ScheduledAction(nanos + delay.toNanos(), planned++, action));
     }

@@ -1,7 +1,5 @@
 package io.timecoin.simulator.scenario;
 
-import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.core.event.Write;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
@@ -9,7 +7,6 @@ import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Defines scenarios in which all voters are rewound to a backup, and nodes with the dropped branch return. */
@@ -57,24 +54,15 @@ final class RewindScenarios {
         network.run(Duration.ofSeconds(9));
         VirtualDisk backup = new VirtualDisk(network.genesis());
         backup.restore(voters.getFirst().disk());
-        List<ConsensusRecord> records = new ArrayList<>();
-        voters.forEach(voter -> records.add(voter.disk().record().orElseThrow()));
         Spender spender = new Spender(network, simulation.random(), false);
         spender.start();
         network.run(Duration.ofSeconds(5));
         spender.stop();
         network.run(OBSERVATION_TIME.multipliedBy(2));
         network.crashAll();
-        network.nodes().forEach(simulation::exclude);
-        for (VirtualNode voter : voters) {
-            voter.loseDisk();
-            voter.disk().restore(backup);
-            voter.disk()
-                    .write(
-                            List.of(
-                                    new Write.SaveRecord(records.removeFirst().toBytes()),
-                                    new Write.Abstain(0)));
-        }
+        simulation.exclude(returning);
+        voters.forEach(simulation::loseDisk);
+        simulation.rewind(voters, backup);
         return returning.height();
     }
 

@@ -3,10 +3,8 @@ package io.timecoin.simulator.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.event.NodeEvent;
-import io.timecoin.node.core.event.Write;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.status.NodeStatus.Payments;
@@ -122,15 +120,7 @@ class DiskSnapshotsTest {
 
         network.crashAll();
         VirtualDisk backup = network.highest().disk().snapshot();
-        for (VirtualNode node : network.nodes()) {
-            node.disk().restore(backup);
-            node.disk()
-                    .write(
-                            List.of(
-                                    new Write.SaveRecord(
-                                            ConsensusRecord.committed(highest).toBytes()),
-                                    new Write.Abstain(0)));
-        }
+        simulation.rewind(network.nodes(), backup);
         network.startAll();
         network.run(Duration.ofSeconds(30));
 

@@ -62,6 +62,28 @@ class LostStoresTest {
     }
 
     @Test
+    void aResyncedVoterRemembersItsHandoverUntilTheNextSet() {
+        SimulatedRegistrar registrar =
+                new SimulatedRegistrar(
+                        network,
+                        simulation.random(),
+                        new Spender(network, simulation.random(), false));
+        VirtualNode node = network.node(0);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        MembershipScenarios.join(simulation, network, registrar, "first guest");
+        node.crash();
+        simulation.resetBlocks(node);
+        network.start(node);
+        network.await(APPROVING, () -> payments(node).approves(), "it approves payments again");
+        assertThat(node.disk().load().finality().adoptedBeforeRepair()).isEqualTo(1);
+
+        MembershipScenarios.join(simulation, network, registrar, "second guest");
+
+        assertThat(node.disk().load().finality().adoptedBeforeRepair()).isZero();
+    }
+
+    @Test
     void aRestartDoesNotEndTheAbstentionOfAMasternodeThatLostItsStore() {
         network.startAll();
         network.run(Duration.ofSeconds(6));

@@ -16,7 +16,7 @@ public final class RecoveryDefects {
                             "isLater",
                             new Defect.Returns(false),
                             Scenario.RECOVERY_OF_TWO_LOCKS,
-                            "is committed"),
+                            "without the block that a quorum has prevoted"),
                     new Defect(
                             "next set unchecked",
                             "node.certificate.recovery.RecoveryPlanner",
@@ -30,7 +30,7 @@ public final class RecoveryDefects {
                             "isFinal",
                             new Defect.Returns(true),
                             Scenario.RECOVERY_OF_SPLIT_COIN,
-                            "final payments are in blocks"),
+                            "without a certificate"),
                     new Defect(
                             "only one record is ever signed",
                             TRACKER,

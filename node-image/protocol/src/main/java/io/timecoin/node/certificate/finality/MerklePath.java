@@ -24,7 +24,7 @@ public record MerklePath(List<Step> steps) {
     }
 
     /** Computes the root that this path yields for a transaction. */
-    Hash root(Hash txid) {
+    public Hash root(Hash txid) {
         Hash at = ApprovalTree.leaf(txid);
         for (Step step : steps) {
             at =

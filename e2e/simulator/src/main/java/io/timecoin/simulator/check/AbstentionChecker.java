@@ -1,0 +1,87 @@
+package io.timecoin.simulator.check;
+
+import static io.timecoin.simulator.network.Violation.require;
+
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import io.timecoin.simulator.history.NetworkHistory;
+import io.timecoin.simulator.network.VirtualNode;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks the limit of what a lost disk excuses (consensus.md, Persist before send): a key that finds a signature of its former store
+ * in a block approves nothing until that block is no longer recent.
+ */
+final class AbstentionChecker implements Checker {
+    private static final int RECENT_BLOCKS = 16;
+
+    private final NetworkHistory history;
+
+    /** For each key that has lost a disk, the highest block with a precommit that its new store has not made; 0 until it finds one. */
+    private final Map<VirtualNode, Long> signedBefore = new HashMap<>();
+
+    /** The height of the consensus record with which each node has started, which may come from a disk snapshot. */
+    private final Map<VirtualNode, Long> recorded = new HashMap<>();
+
+    AbstentionChecker(NetworkHistory history) {
+        this.history = history;
+    }
+
+    void lostDisk(VirtualNode node) {
+        signedBefore.put(node, 0L);
+    }
+
+    /** A repair may replace the block that the key has found. */
+    void repaired(VirtualNode node) {
+        signedBefore.replace(node, 0L);
+    }
+
+    /** A rewind ends every abstention. */
+    void rewind() {
+        signedBefore.clear();
+    }
+
+    @Override
+    public void started(VirtualNode node) {
+        recorded.put(node, node.disk().record().map(ConsensusRecord::height).orElse(0L));
+    }
+
+    @Override
+    public void made(VirtualNode node, NodeEffect effect) {
+        Long found = signedBefore.get(node);
+        if (found == null || !history.isChecked(node)) {
+            return;
+        }
+        if (effect instanceof Write.Commit commit) {
+            committed(node, commit.block().certificate());
+        } else if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
+                && approvals.voter().equals(node.signer().publicKey())) {
+            long height = history.of(node).height();
+            require(
+                    found == 0 || height - found >= RECENT_BLOCKS,
+                    "%s approves at height %d, although its lost store has signed block %d",
+                    node,
+                    height,
+                    found);
+        }
+    }
+
+    private void committed(VirtualNode node, CommitCertificate certificate) {
+        if (certificate.signatures().stream()
+                .noneMatch(signed -> signed.voter().equals(node.signer().publicKey()))) {
+            return;
+        }
+        if (certificate.round() == RecoveryId.ROUND) {
+            signedBefore.remove(node);
+        } else if (Math.max(history.of(node).highestVoted(), recorded.getOrDefault(node, 0L))
+                < certificate.height()) {
+            signedBefore.merge(node, certificate.height(), Math::max);
+        }
+    }
+}

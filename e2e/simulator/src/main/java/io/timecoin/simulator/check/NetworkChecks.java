@@ -1,0 +1,88 @@
+package io.timecoin.simulator.check;
+
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.simulator.history.NetworkHistory;
+import io.timecoin.simulator.network.NetworkObserver;
+import io.timecoin.simulator.network.VirtualNode;
+import java.util.List;
+
+/** All checkers of one network, with the history that they share and the exceptions that the manual names. */
+final class NetworkChecks {
+    private final NetworkHistory history;
+    private final ChainChecker chain;
+    private final VoteChecker votes;
+    private final NoticeChecker notices;
+    private final AbstentionChecker abstentions;
+    private final EndorsementChecker endorsements;
+    private final List<NetworkObserver> all;
+
+    NetworkChecks(Genesis genesis, SignatureVerifier signatures) {
+        history = new NetworkHistory(genesis);
+        chain = new ChainChecker(genesis, signatures, history);
+        StatementChecker statements = new StatementChecker(genesis, signatures, history);
+        BlockContentChecker contents = new BlockContentChecker(genesis, history);
+        votes = new VoteChecker(history, statements, contents);
+        notices = new NoticeChecker(history);
+        abstentions = new AbstentionChecker(history);
+        endorsements = new EndorsementChecker(genesis);
+        all =
+                List.of(
+                        chain,
+                        statements,
+                        contents,
+                        votes,
+                        new ApprovalChecker(genesis, signatures, history, statements),
+                        new HandoverChecker(history, statements),
+                        notices,
+                        abstentions,
+                        new ShutdownChecker(genesis, history),
+                        new ConnectionChecker(),
+                        endorsements);
+    }
+
+    /** Returns the checkers. The first records the blocks that the others read. */
+    List<NetworkObserver> all() {
+        return all;
+    }
+
+    long commits() {
+        return chain.commits();
+    }
+
+    boolean hasProposed(VirtualNode node) {
+        return votes.hasProposed(node);
+    }
+
+    void excuse(VirtualNode node) {
+        history.excuse(node);
+    }
+
+    void exclude(VirtualNode node) {
+        history.excuse(node);
+        chain.exclude(node);
+    }
+
+    /** A repair excuses no signature. */
+    void repaired(VirtualNode node) {
+        abstentions.repaired(node);
+        chain.allowHeightReset(node);
+    }
+
+    void lostDisk(VirtualNode node) {
+        chain.allowHeightReset(node);
+        history.forgetPayments(node);
+        abstentions.lostDisk(node);
+    }
+
+    void forgetVotes(VirtualNode node) {
+        history.forgetVotes(node);
+    }
+
+    void rewindTo(long height) {
+        history.rewindTo(height);
+        notices.rewind();
+        abstentions.rewind();
+        endorsements.rewindTo(height, history.chain().votersAt(height + 1));
+    }
+}

@@ -1,0 +1,92 @@
+package io.timecoin.simulator.check;
+
+import static io.timecoin.simulator.network.Violation.require;
+
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityNotice;
+import io.timecoin.simulator.history.NetworkHistory;
+import io.timecoin.simulator.network.VirtualNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks what a node tells its clients about payments: final only with a certificate, never for two rivals, and pending only until a block. */
+final class NoticeChecker implements Checker {
+    private final NetworkHistory history;
+    private final Map<OutPoint, Hash> finalSpends = new HashMap<>();
+
+    /** The payments that each node's current process has announced as confirmed. */
+    private final Map<VirtualNode, Set<Hash>> confirmed = new HashMap<>();
+
+    NoticeChecker(NetworkHistory history) {
+        this.history = history;
+    }
+
+    /** Nothing that was final binds any longer. */
+    void rewind() {
+        finalSpends.clear();
+    }
+
+    @Override
+    public void started(VirtualNode node) {
+        confirmed.remove(node);
+    }
+
+    @Override
+    public void performed(VirtualNode node, NodeEffect effect) {
+        if (effect instanceof Write.Commit commit) {
+            commit.block().block().transactions().stream()
+                    .skip(1)
+                    .map(Transaction::txid)
+                    .forEach(txid ->
+                            require(
+                                    node.core().finality().contents().pending(txid).isEmpty(),
+                                    "%s lists %s of block %d as pending",
+                                    node,
+                                    txid,
+                                    commit.block().height()));
+        }
+    }
+
+    @Override
+    public void made(VirtualNode node, NodeEffect effect) {
+        if (!(effect instanceof NodeAction.Notify(FinalityNotice notice))) {
+            return;
+        }
+        Set<Hash> inBlocks = confirmed.computeIfAbsent(node, _ -> new HashSet<>());
+        switch (notice) {
+            case FinalityNotice.Accepted(Transaction payment) ->
+                    require(
+                            !inBlocks.contains(payment.txid()),
+                            "%s admits %s again after its block",
+                            node,
+                            payment.txid());
+            case FinalityNotice.Confirmed(Transaction payment, _) -> {
+                inBlocks.add(payment.txid());
+                checkFinal(node, payment);
+            }
+            case FinalityNotice.Finalized(Transaction payment, _, _) -> checkFinal(node, payment);
+            case FinalityNotice.Dropped _, FinalityNotice.OutputChanged _ -> {}
+        }
+    }
+
+    private void checkFinal(VirtualNode node, Transaction payment) {
+        Hash txid = payment.txid();
+        // The mark of a recovery block has no inputs, and needs no certificate.
+        require(
+                payment.spends().isEmpty() || !history.payments().certifiedIn(txid).isEmpty(),
+                "%s announces %s, which is not final",
+                node,
+                txid);
+        for (OutPoint coin : payment.spends()) {
+            Hash first = finalSpends.computeIfAbsent(coin, _ -> txid);
+            require(first.equals(txid), "%s and its rival %s are both final", first, txid);
+        }
+    }
+}

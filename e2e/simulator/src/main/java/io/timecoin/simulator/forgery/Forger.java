@@ -1,0 +1,97 @@
+package io.timecoin.simulator.forgery;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ExtensionMessage;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.StopMessage;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Alters some of a voter's messages, and replays old ones that it has sent or received. It holds its own key and a stranger's. */
+public final class Forger {
+    /** A replay follows one in this many messages. */
+    private static final int REPLAY_ODDS = 25;
+
+    /** Messages kept of each kind. A new one replaces any of them, so some stay for long. */
+    private static final int REMEMBERED = 30;
+
+    private final Random random;
+    private final ConsensusForger consensus;
+    private final FinalityForger finality;
+    private final SortedMap<String, List<Message>> memory = new TreeMap<>();
+
+    private Forger(
+            VirtualNetwork network,
+            VirtualNode node,
+            Random random,
+            Supplier<List<Transaction>> unpublished) {
+        Forgeries forgeries = new Forgeries(node, network.keys().signer("stranger"), random);
+        this.random = random;
+        this.consensus = new ConsensusForger(node, network.genesis(), forgeries);
+        this.finality = new FinalityForger(node, network.genesis().hash(), forgeries, unpublished);
+    }
+
+    /**
+     * Makes the node a forger.
+     *
+     * @param unpublished payments that no honest node has locked, which it reports as locked
+     */
+    public static void corrupt(
+            VirtualNetwork network,
+            VirtualNode node,
+            Random random,
+            Supplier<List<Transaction>> unpublished) {
+        Forger forger = new Forger(network, node, random, unpublished);
+        node.corrupt(forger::tamper, forger::received);
+    }
+
+    private void received(Message message) {
+        remember(message);
+        consensus.seen(message);
+        finality.seen(message);
+    }
+
+    private List<Message> tamper(Message honest, ConnectionId to) {
+        remember(honest);
+        List<Message> sent =
+                new ArrayList<>(
+                        honest instanceof FinalityMessage message
+                                ? finality.tamper(message)
+                                : consensus.tamper(honest, to));
+        if (!memory.isEmpty() && isReplayed(honest) && random.nextInt(REPLAY_ODDS) == 0) {
+            List<Message> kind = List.copyOf(memory.values()).get(random.nextInt(memory.size()));
+            sent.add(kind.get(random.nextInt(kind.size())));
+        }
+        return sent;
+    }
+
+    private void remember(Message message) {
+        if (isReplayed(message)) {
+            List<Message> kind =
+                    memory.computeIfAbsent(message.getClass().getName(), _ -> new ArrayList<>());
+            if (kind.size() < REMEMBERED) {
+                kind.add(message);
+            } else if (random.nextInt(REMEMBERED) == 0) {
+                kind.set(random.nextInt(REMEMBERED), message);
+            }
+        }
+    }
+
+    private static boolean isReplayed(Message message) {
+        return message instanceof ConsensusMessage
+                || message instanceof ExtensionMessage
+                || message instanceof FinalityMessage
+                || message instanceof StopMessage
+                || message instanceof TransactionBroadcast;
+    }
+}

@@ -1,0 +1,85 @@
+package io.timecoin.simulator.generator;
+
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.check.Situation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Takes a generated run through long block intervals and quiet stretches. Mostly all hosts sleep through them, which costs nothing:
+ * the expiries of payments, reports and seats follow the wall clock. Ten minutes, which outlast every timer, are also lived through.
+ */
+public final class TimeLapse {
+    /** Time that is lived before each slot of a long interval. A node reads its clock every 10 s. */
+    private static final Duration BEFORE_SLOT = Duration.ofSeconds(11);
+
+    private static final Duration AFTER_SLOT = Duration.ofSeconds(4);
+
+    /** A stretch is at most this many blocks, which the nodes decide when they wake. */
+    private static final int MAX_BLOCKS = 150;
+
+    private record Stretch(Duration length, Situation situation) {}
+
+    private static final List<Stretch> STRETCHES =
+            List.of(
+                    new Stretch(Duration.ofMinutes(11), Situation.QUIET_TEN_MINUTES),
+                    new Stretch(Duration.ofMinutes(65), Situation.QUIET_HOUR),
+                    new Stretch(Duration.ofMinutes(24 * 60 + 30), Situation.QUIET_DAY));
+
+    private final Simulation simulation;
+    private final VirtualNetwork network;
+    private final Random random;
+    private boolean isAwake;
+
+    public TimeLapse(Simulation simulation, VirtualNetwork network, Random random) {
+        this.simulation = simulation;
+        this.network = network;
+        this.random = random;
+    }
+
+    /** From now on, skips the middle of each block interval that is long enough. */
+    public void skipBetweenSlots() {
+        Duration lived = BEFORE_SLOT.plus(AFTER_SLOT);
+        if (network.blockInterval().compareTo(lived.multipliedBy(2)) > 0) {
+            network.after(
+                    lived,
+                    () -> {
+                        Instant wake =
+                                network.genesis().slotTime(network.due() + 1).minus(BEFORE_SLOT);
+                        if (!isAwake
+                                && network.height() >= network.due()
+                                && wake.isAfter(network.now())) {
+                            network.time().sleep(Duration.between(network.now(), wake));
+                        }
+                        skipBetweenSlots();
+                    });
+        }
+    }
+
+    /** Lets a quiet stretch pass, of those that the block interval allows. */
+    public void passQuietStretch() {
+        List<Stretch> possible =
+                STRETCHES.stream()
+                        .filter(stretch ->
+                                stretch.length().dividedBy(network.blockInterval()) <= MAX_BLOCKS)
+                        .toList();
+        Stretch stretch = possible.get(random.nextInt(possible.size()));
+        if (stretch.equals(STRETCHES.getFirst()) && random.nextInt(network.nodes().size()) == 0) {
+            liveThroughTenMinutes();
+        } else {
+            network.time().sleep(stretch.length());
+            network.run(BEFORE_SLOT);
+            simulation.reached(stretch.situation());
+        }
+    }
+
+    public void liveThroughTenMinutes() {
+        isAwake = true;
+        network.run(STRETCHES.getFirst().length());
+        isAwake = false;
+        simulation.reached(Situation.QUIET_TEN_MINUTES);
+    }
+}

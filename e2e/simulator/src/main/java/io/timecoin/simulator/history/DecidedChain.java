@@ -1,0 +1,112 @@
+package io.timecoin.simulator.history;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.simulator.network.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The one chain of a run: for each height, the first block that any node committed. */
+public final class DecidedChain {
+    /** @param membership after the block */
+    public record Decided(Hash block, Hash utxo, Membership membership) {}
+
+    private record Spend(Hash txid, long height) {}
+
+    private final Genesis genesis;
+    private final List<Decided> blocks = new ArrayList<>();
+    private final Map<Hash, Long> heights = new HashMap<>();
+    private final Map<OutPoint, Spend> spends = new HashMap<>();
+    private final Map<Long, MemberSet> sets = new HashMap<>();
+
+    DecidedChain(Genesis genesis) {
+        this.genesis = genesis;
+        record(
+                genesis.block(),
+                ChainState.genesis(genesis).utxo().digest(),
+                Membership.genesis(genesis.memberSet()));
+    }
+
+    /** Appends the block above the head. */
+    public void add(Block block, Hash utxo) {
+        record(
+                block,
+                utxo,
+                blocks.getLast().membership().after(block, genesis.type(), genesis.admission()));
+    }
+
+    private void record(Block block, Hash utxo, Membership after) {
+        blocks.add(new Decided(block.hash(), utxo, after));
+        sets.put(after.number(), after.set());
+        for (Transaction payment : block.transactions()) {
+            heights.put(payment.txid(), block.height());
+            payment.spends()
+                    .forEach(coin -> spends.put(coin, new Spend(payment.txid(), block.height())));
+        }
+    }
+
+    void rewindTo(long height) {
+        blocks.subList((int) height + 1, blocks.size()).clear();
+        heights.values().removeIf(at -> at > height);
+        spends.values().removeIf(spend -> spend.height() > height);
+        sets.keySet().removeIf(set -> set > setAfter(height));
+    }
+
+    public long height() {
+        return blocks.size() - 1L;
+    }
+
+    /** @throws Violation above the head */
+    public Decided at(long height) {
+        if (height > height()) {
+            throw new Violation("nothing is decided at height " + height);
+        }
+        return blocks.get((int) height);
+    }
+
+    /** Returns the voters that decide a height. */
+    public MemberSet votersAt(long height) {
+        return at(height - 1).membership().set();
+    }
+
+    /** Returns the number of the voter set that follows a block. */
+    public long setAfter(long height) {
+        return at(height).membership().number();
+    }
+
+    /** Returns the voters of a set that has begun. */
+    public Optional<MemberSet> votersOf(long set) {
+        return Optional.ofNullable(sets.get(set));
+    }
+
+    /** Returns the height of the block that holds a transaction. */
+    public Optional<Long> heightOf(Hash txid) {
+        return Optional.ofNullable(heights.get(txid));
+    }
+
+    /** Whether a block up to this height holds the transaction. */
+    public boolean holds(Hash txid, long upTo) {
+        return heights.getOrDefault(txid, Long.MAX_VALUE) <= upTo;
+    }
+
+    /** Returns the payment that spends the coin in a block up to this height. */
+    public Optional<Hash> spender(OutPoint coin, long upTo) {
+        return Optional.ofNullable(spends.get(coin))
+                .filter(spend -> spend.height() <= upTo)
+                .map(Spend::txid);
+    }
+
+    /** Whether a block up to this height holds the payment or one of its rivals. */
+    public boolean decides(Transaction payment, long upTo) {
+        return payment.spends().stream().anyMatch(coin -> spender(coin, upTo).isPresent());
+    }
+}

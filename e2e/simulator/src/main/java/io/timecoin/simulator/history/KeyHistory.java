@@ -1,0 +1,120 @@
+package io.timecoin.simulator.history;
+
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.consensus.ConsensusStep;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signature;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** All that one key has committed and signed, across restarts and repairs. Only a lost disk or a rewind excuses what it has signed before. */
+public final class KeyHistory {
+    /** An approval of a payment in a voter set. */
+    public record Approved(Hash txid, long set) {}
+
+    /** Where a key may sign once: a proposal, prevote or precommit of one round. */
+    public record Position(long height, int round, ConsensusStep step) {}
+
+    private final Map<OutPoint, Approved> latestSpends = new HashMap<>();
+    private final Map<Hash, Long> firstApprovedIn = new LinkedHashMap<>();
+    private final Map<Position, Signature> consensus = new HashMap<>();
+    private final NavigableMap<Long, NavigableMap<Integer, Hash>> precommits = new TreeMap<>();
+    private long height;
+    private long highestCommitted;
+    private long highestVoted;
+    private long highestReported = -1;
+
+    /** The head of its node now. */
+    public long height() {
+        return height;
+    }
+
+    /** The highest head that its node has ever had. */
+    public long highestCommitted() {
+        return highestCommitted;
+    }
+
+    public void moveTo(long head) {
+        height = head;
+        highestCommitted = Math.max(highestCommitted, head);
+    }
+
+    /** Returns its latest approval of a spend of the coin. */
+    public Optional<Approved> latestSpend(OutPoint coin) {
+        return Optional.ofNullable(latestSpends.get(coin));
+    }
+
+    /** Returns the payments that it has approved up to this set. */
+    public Stream<Hash> approvedThrough(long set) {
+        return firstApprovedIn.entrySet().stream()
+                .filter(first -> first.getValue() <= set)
+                .map(Map.Entry::getKey);
+    }
+
+    public void approved(Transaction payment, long set) {
+        Approved approval = new Approved(payment.txid(), set);
+        payment.spends().forEach(coin -> latestSpends.put(coin, approval));
+        firstApprovedIn.putIfAbsent(payment.txid(), set);
+    }
+
+    /** Whether it has sent a lock report for this set or a later one. */
+    public boolean hasReported(long set) {
+        return highestReported >= set;
+    }
+
+    public void reported(long set) {
+        highestReported = Math.max(highestReported, set);
+    }
+
+    /** The highest height of a proposal or vote, or 0. */
+    public long highestVoted() {
+        return highestVoted;
+    }
+
+    public Optional<Signature> signatureAt(Position position) {
+        return Optional.ofNullable(consensus.get(position));
+    }
+
+    public void signed(Position position, Signature signature) {
+        consensus.put(position, signature);
+        highestVoted = Math.max(highestVoted, position.height());
+    }
+
+    public void precommitted(long at, int round, Hash block) {
+        precommits.computeIfAbsent(at, _ -> new TreeMap<>()).put(round, block);
+    }
+
+    /** Returns the last block that it precommitted at this height before this round. */
+    public Optional<ConsensusRecord.Lock> lock(long at, int before) {
+        return Optional.ofNullable(precommits.get(at))
+                .map(rounds -> rounds.lowerEntry(before))
+                .map(last -> new ConsensusRecord.Lock(last.getKey(), last.getValue()));
+    }
+
+    /** Forgets the blocks and payments of a lost disk. */
+    void forgetPayments() {
+        latestSpends.clear();
+        firstApprovedIn.clear();
+        height = 0;
+        highestCommitted = 0;
+        highestReported = -1;
+    }
+
+    void forgetVotes() {
+        consensus.clear();
+        precommits.clear();
+        highestVoted = 0;
+    }
+
+    /** Whether it has precommitted a block above this height. */
+    public boolean hasPrecommittedAbove(long at) {
+        return precommits.higherKey(at) != null;
+    }
+}

@@ -1,0 +1,66 @@
+package io.timecoin.simulator.history;
+
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.simulator.network.VirtualNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** The simulator's own record of one network, against which each signature is checked as it is made. */
+public final class NetworkHistory {
+    private final DecidedChain chain;
+    private final Quorums quorums = new Quorums();
+    private final PaymentHistory payments;
+    private final Map<PublicKey, KeyHistory> keys = new HashMap<>();
+    private final Set<VirtualNode> unchecked = new HashSet<>();
+
+    public NetworkHistory(Genesis genesis) {
+        this.chain = new DecidedChain(genesis);
+        this.payments = new PaymentHistory(chain, quorums);
+    }
+
+    public DecidedChain chain() {
+        return chain;
+    }
+
+    public Quorums quorums() {
+        return quorums;
+    }
+
+    public PaymentHistory payments() {
+        return payments;
+    }
+
+    /** Returns the history of the node's key. */
+    public KeyHistory of(VirtualNode node) {
+        return keys.computeIfAbsent(node.signer().publicKey(), _ -> new KeyHistory());
+    }
+
+    /** Stops checking what a node signs. Its signatures still count towards quorums. */
+    public void excuse(VirtualNode node) {
+        unchecked.add(node);
+    }
+
+    public boolean isChecked(VirtualNode node) {
+        return !unchecked.contains(node);
+    }
+
+    /** Excuses a key that has lost its disk from its earlier approvals and reports. What it signs from now on must be consistent again. */
+    public void forgetPayments(VirtualNode node) {
+        of(node).forgetPayments();
+    }
+
+    /** The same for its proposals and votes. */
+    public void forgetVotes(VirtualNode node) {
+        of(node).forgetVotes();
+    }
+
+    /** Drops the blocks above this height, and begins a new history for every key. */
+    public void rewindTo(long height) {
+        chain.rewindTo(height);
+        payments.rewind();
+        keys.clear();
+    }
+}

@@ -1,0 +1,140 @@
+package io.timecoin.simulator.history;
+
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.simulator.network.Violation;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The payments of a run, with all their approvals and certificates, whether or not any node still has them. */
+public final class PaymentHistory {
+    /** A payment that a quorum of this set may have made final. */
+    public record Binding(Transaction payment, long set) {}
+
+    private record InSet(Hash txid, long set) {}
+
+    private final DecidedChain chain;
+    private final Quorums quorums;
+    private final Map<Hash, Transaction> payments = new HashMap<>();
+    private final Map<InSet, Set<PublicKey>> approvers = new HashMap<>();
+    private final Map<Hash, NavigableSet<Long>> certifiedIn = new HashMap<>();
+    private final Map<Hash, Binding> binding = new LinkedHashMap<>();
+    private final Map<OutPoint, Binding> bindingSpends = new HashMap<>();
+
+    PaymentHistory(DecidedChain chain, Quorums quorums) {
+        this.chain = chain;
+        this.quorums = quorums;
+    }
+
+    public void add(Transaction payment) {
+        payments.putIfAbsent(payment.txid(), payment);
+    }
+
+    /** Returns a payment that some node has locked. */
+    public Optional<Transaction> find(Hash txid) {
+        return Optional.ofNullable(payments.get(txid));
+    }
+
+    public boolean hasApproved(PublicKey voter, Hash txid, long set) {
+        return approvers.getOrDefault(new InSet(txid, set), Set.of()).contains(voter);
+    }
+
+    /**
+     * Records an approval. A payment is binding once the faulty voters could complete its certificate, since they may show it at any time.
+     *
+     * @throws Violation if a rival is binding too
+     */
+    public void approved(PublicKey voter, Transaction payment, long set) {
+        Set<PublicKey> voters =
+                approvers.computeIfAbsent(new InSet(payment.txid(), set), _ -> new HashSet<>());
+        if (voters.add(voter)
+                && !binding.containsKey(payment.txid())
+                && chain.votersOf(set)
+                        .filter(members -> quorums.mayHave(voters, members))
+                        .isPresent()) {
+            bind(new Binding(payment, set));
+        }
+    }
+
+    private void bind(Binding bound) {
+        binding.put(bound.payment().txid(), bound);
+        for (OutPoint coin : bound.payment().spends()) {
+            Binding rival = bindingSpends.put(coin, bound);
+            if (rival != null) {
+                throw new Violation(
+                        "%s and its rival %s are both final"
+                                .formatted(rival.payment().txid(), bound.payment().txid()));
+            }
+        }
+    }
+
+    /** Records a valid certificate that a node has stored. */
+    public void certified(Hash txid, long set) {
+        certifiedIn.computeIfAbsent(txid, _ -> new TreeSet<>()).add(set);
+    }
+
+    /** Returns the sets whose certificate of the payment some node has stored. */
+    public NavigableSet<Long> certifiedIn(Hash txid) {
+        return certifiedIn.getOrDefault(txid, Collections.emptyNavigableSet());
+    }
+
+    /** Returns the binding spend of a coin. */
+    public Optional<Binding> bindingSpend(OutPoint coin) {
+        return Optional.ofNullable(bindingSpends.get(coin));
+    }
+
+    /** Returns the payments that a voter with this head must have taken over before it approves in this set. */
+    public Stream<Transaction> owedTo(long set, long head) {
+        return binding.values().stream()
+                .filter(bound -> isOwedTo(bound, set, head))
+                .map(Binding::payment);
+    }
+
+    /**
+     * A voter that lags can miss a payment once a later set has put it or an ancestor into a block, because reports no longer list
+     * that one. The quorum that approved it again has locked the payment (finality.md, When a lock is absent).
+     */
+    public boolean isOwedTo(Binding bound, long set, long head) {
+        return bound.set() < set
+                && !chain.decides(bound.payment(), head)
+                && !isContinuedByLaterSet(bound);
+    }
+
+    private boolean isContinuedByLaterSet(Binding bound) {
+        Set<Hash> seen = new HashSet<>();
+        Deque<Hash> open = new ArrayDeque<>(List.of(bound.payment().txid()));
+        while (!open.isEmpty()) {
+            Hash txid = open.remove();
+            Optional<Long> height = chain.heightOf(txid);
+            if (height.filter(at -> at > 0 && chain.setAfter(at - 1) > bound.set()).isPresent()) {
+                return true;
+            }
+            if (height.isEmpty() && seen.add(txid)) {
+                find(txid)
+                        .ifPresent(
+                                payment -> payment.spends().forEach(coin -> open.add(coin.txid())));
+            }
+        }
+        return false;
+    }
+
+    /** Nothing outside the remaining blocks stays final. The signatures still exist. */
+    void rewind() {
+        approvers.clear();
+        binding.clear();
+        bindingSpends.clear();
+    }
+}

@@ -1,0 +1,53 @@
+package io.timecoin.simulator.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.simulator.check.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A node that casts no votes gets no certificate in reply, and must not wait ten minutes for the block after the one that it missed. */
+class MissedBlockTest {
+    private static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    private final Simulation simulation = new Simulation(1, List.of());
+    private final VirtualNetwork network = simulation.network(4, INTERVAL, List.of());
+
+    @Test
+    void aFullNodeFetchesIt() {
+        VirtualNode node = network.add(network.keys().signer("shop"));
+        network.startAll();
+        network.await(SOON, () -> network.reached(1), "the first block");
+
+        missAndFetchTheSecondBlock(node);
+    }
+
+    @Test
+    void anAbstainingVoterFetchesIt() {
+        VirtualNode node = network.node(0);
+        network.startAll();
+        network.run(SOON);
+        node.crash();
+        simulation.loseDisk(node);
+        network.start(node);
+        network.await(
+                SOON, () -> node.disk().load().finality().abstainsThrough() > 0, "it abstains");
+
+        missAndFetchTheSecondBlock(node);
+    }
+
+    private void missAndFetchTheSecondBlock(VirtualNode node) {
+        network.conditions().drop(new MessageLoss(MessageLoss.Kind.DECISIONS, Set.of(node)));
+        network.time().sleep(INTERVAL);
+        network.await(SOON, () -> network.height() == 2, "the others decide the second block");
+        network.run(SOON);
+        assertThat(node.height()).isEqualTo(1);
+
+        network.conditions().stopDropping();
+
+        network.await(SOON, () -> node.height() == 2, "it has the block");
+    }
+}
