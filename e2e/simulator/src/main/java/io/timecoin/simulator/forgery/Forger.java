@@ -29,6 +29,7 @@ public final class Forger {
     private final ConsensusForger consensus;
     private final FinalityForger finality;
     private final SortedMap<String, List<Message>> memory = new TreeMap<>();
+    private boolean isStopped;
 
     private Forger(
             VirtualNetwork network,
@@ -46,13 +47,19 @@ public final class Forger {
      *
      * @param unpublished payments that no honest node has locked, which it reports as locked
      */
-    public static void corrupt(
+    public static Forger corrupt(
             VirtualNetwork network,
             VirtualNode node,
             Random random,
             Supplier<List<Transaction>> unpublished) {
         Forger forger = new Forger(network, node, random, unpublished);
         node.corrupt(forger::tamper, forger::received);
+        return forger;
+    }
+
+    /** From now on the node sends what an honest one would. */
+    public void stop() {
+        isStopped = true;
     }
 
     private void received(Message message) {
@@ -62,6 +69,9 @@ public final class Forger {
     }
 
     private List<Message> tamper(Message honest, ConnectionId to) {
+        if (isStopped) {
+            return List.of(honest);
+        }
         remember(honest);
         List<Message> sent =
                 new ArrayList<>(

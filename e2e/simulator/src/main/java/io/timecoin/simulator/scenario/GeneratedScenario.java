@@ -22,6 +22,7 @@ import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -69,6 +70,7 @@ final class GeneratedScenario {
     private final FaultInjector faults;
     private final Owners owners;
     private final TimeLapse time;
+    private Optional<Forger> forger = Optional.empty();
 
     private GeneratedScenario(Simulation simulation) {
         this.simulation = simulation;
@@ -146,7 +148,13 @@ final class GeneratedScenario {
         }
         VirtualNode liar = network.node(LIAR);
         if (has(Feature.FORGER)) {
-            Forger.corrupt(network, liar, new Random(random.nextLong()), payer::unpublished);
+            forger =
+                    Optional.of(
+                            Forger.corrupt(
+                                    network,
+                                    liar,
+                                    new Random(random.nextLong()),
+                                    payer::unpublished));
         }
         if (has(Feature.LIAR)) {
             simulation.corrupt(network, liar);
@@ -229,6 +237,9 @@ final class GeneratedScenario {
                 Duration.ofSeconds(FaultInjector.MAX_SKEW_SECONDS),
                 () -> network.due() >= network.height(),
                 "the slot of the latest block begins");
+        // It would keep making split payments final, one after the other, so that there is never a
+        // moment when all are in blocks.
+        forger.ifPresent(Forger::stop);
         PaymentScenarios.settle(simulation, network, spender);
         payer.requireForgeriesRefused();
     }
