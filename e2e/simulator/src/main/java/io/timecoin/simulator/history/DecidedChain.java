@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** The one chain of a run: for each height, the first block that any node committed. */
 public final class DecidedChain {
-    /** @param membership after the block */
+    /** A block, with the UTXO digest and the membership after it. */
     public record Decided(Hash block, Hash utxo, Membership membership) {}
 
     private record Spend(Hash txid, long height) {}
@@ -65,7 +65,7 @@ public final class DecidedChain {
         return blocks.size() - 1L;
     }
 
-    /** @throws Violation above the head */
+    /** Returns what is decided at a height; above the head, that is a violation. */
     public Decided at(long height) {
         if (height > height()) {
             throw new Violation("nothing is decided at height " + height);
