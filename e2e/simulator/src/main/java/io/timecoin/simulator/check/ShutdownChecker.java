@@ -61,7 +61,7 @@ final class ShutdownChecker implements Checker {
     }
 
     /** What one process has seen and promised. Times are its uptime. */
-    private static final class Process {
+    private static final class ShutdownRecord {
         final Map<ConnectionId, PeerInfo> peers = new HashMap<>();
         long startHeight;
         long height;
@@ -81,7 +81,7 @@ final class ShutdownChecker implements Checker {
 
     private final Genesis genesis;
     private final NetworkHistory history;
-    private final Map<VirtualNode, Process> processes = new HashMap<>();
+    private final Map<VirtualNode, ShutdownRecord> processes = new HashMap<>();
 
     ShutdownChecker(Genesis genesis, NetworkHistory history) {
         this.genesis = genesis;
@@ -90,7 +90,7 @@ final class ShutdownChecker implements Checker {
 
     @Override
     public void started(VirtualNode node) {
-        Process process = new Process();
+        ShutdownRecord process = new ShutdownRecord();
         process.startHeight = node.height();
         process.height = node.height();
         processes.put(node, process);
@@ -99,7 +99,7 @@ final class ShutdownChecker implements Checker {
     @Override
     public void stepped(
             VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
-        Process process = Objects.requireNonNull(processes.get(node));
+        ShutdownRecord process = Objects.requireNonNull(processes.get(node));
         if (event
                 instanceof
                 NodeEvent.Peers(
@@ -154,11 +154,11 @@ final class ShutdownChecker implements Checker {
                                 .contains(key));
     }
 
-    private static Optional<PublicKey> keyOf(Process process, ConnectionId connection) {
+    private static Optional<PublicKey> keyOf(ShutdownRecord process, ConnectionId connection) {
         return Optional.ofNullable(process.peers.get(connection)).flatMap(PeerInfo::publicKey);
     }
 
-    private static void received(Process process, PublicKey sender, StopMessage message) {
+    private static void received(ShutdownRecord process, PublicKey sender, StopMessage message) {
         switch (message) {
             case AskToStop _ -> {}
             case StopWithdrawn(long number) ->
@@ -188,7 +188,7 @@ final class ShutdownChecker implements Checker {
 
     private void answered(
             VirtualNode node,
-            Process process,
+            ShutdownRecord process,
             PublicKey asker,
             StopAnswer answer,
             Duration uptime) {
@@ -209,7 +209,7 @@ final class ShutdownChecker implements Checker {
     }
 
     /** A voter that says it stays is signing: after a restart it has precommitted a block, unless the next one is far away. */
-    private void checkStays(VirtualNode node, Process process) {
+    private void checkStays(VirtualNode node, ShutdownRecord process) {
         Instant slot = genesis.slotTime(process.height + 1);
         require(
                 process.hasPrecommitted
@@ -219,7 +219,7 @@ final class ShutdownChecker implements Checker {
                 node);
     }
 
-    private void spared(VirtualNode node, Process process, Duration uptime) {
+    private void spared(VirtualNode node, ShutdownRecord process, Duration uptime) {
         Request request =
                 process.request.orElseThrow(
                         () -> new Violation(node + " stops without having asked"));
