@@ -216,6 +216,28 @@ tests:
               summary: A masternode's event loop lags by more than a second
               action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
               runbook: docs/production.md#sizing-cpu-memory-and-disk
+  - name: many or large dead locks are reported, and a full mempool of final payments is not
+    interval: 1m
+    input_series:
+      - {series: 'time_node_locked_payments{pod="many"}', values: 65537x40}
+      - {series: 'time_node_locked_payments_bytes{pod="large"}', values: 13000000x40}
+      - {series: 'time_node_locked_payments{pod="busy"}', values: 50000x40}
+      - {series: 'time_node_locked_payments_bytes{pod="busy"}', values: 9000000x40}
+    alert_rule_test:
+      - {eval_time: 29m, alertname: TimeLocksAccumulating}
+      - eval_time: 31m
+        alertname: TimeLocksAccumulating
+        exp_alerts:
+          - exp_labels: {severity: warning, pod: many}
+            exp_annotations:
+              summary: Payments that never become final are accumulating on a masternode's disk
+              action: Somebody sends rival spends. Close the P2P port to strangers, revoke their tokens, and check the count before you change the voter set.
+              runbook: docs/security.md#what-stopping-payments-costs
+          - exp_labels: {severity: warning, pod: large}
+            exp_annotations:
+              summary: Payments that never become final are accumulating on a masternode's disk
+              action: Somebody sends rival spends. Close the P2P port to strangers, revoke their tokens, and check the count before you change the voter set.
+              runbook: docs/security.md#what-stopping-payments-costs
   - name: a wrong clock and a chain that is ahead of all clocks are reported
     interval: 1m
     input_series:

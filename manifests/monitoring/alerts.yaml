@@ -76,6 +76,15 @@ spec:
             summary: A masternode's event loop lags by more than a second
             action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
             runbook: docs/production.md#sizing-cpu-memory-and-disk
+        - alert: TimeLocksAccumulating
+          # Half of what a lock report holds, and most of what a recovery does. Final payments alone stay below both.
+          expr: time_node_locked_payments > 65536 or time_node_locked_payments_bytes > 12e6
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: Payments that never become final are accumulating on a masternode's disk
+            action: Somebody sends rival spends. Close the P2P port to strangers, revoke their tokens, and check the count before you change the voter set.
+            runbook: docs/security.md#what-stopping-payments-costs
         - alert: TimeClockSkew
           # Peers report their time in whole seconds.
           expr: abs(time_node_clock_offset_seconds) > 2

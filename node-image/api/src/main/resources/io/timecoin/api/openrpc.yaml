@@ -337,7 +337,7 @@ methods:
         result:
           name: info
           value: {bytes: 0, loaded: true, maxmempool: 300000000, mempoolminfee: 0.001, minrelaytxfee: 0.001, size: 0,
-            usage: 0}
+            sizefee: 0, usage: 0}
 
   - name: getfinalityproof
     x-command: get-finality-proof
@@ -1045,6 +1045,9 @@ components:
         mempoolminfee: {$ref: '#/components/schemas/Amount'}
         minrelaytxfee: {$ref: '#/components/schemas/Amount'}
         size: {type: integer, minimum: 0}
+        sizefee:
+          $ref: '#/components/schemas/Amount'
+          description: While blocks are crowded, the fee per 1,000 bytes below which a payment may get BUSY; otherwise 0. Since 1.4.0.
         usage: {type: integer, minimum: 0}
     FinalityProof:
       type: object

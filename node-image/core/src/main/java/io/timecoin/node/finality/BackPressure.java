@@ -3,12 +3,14 @@ package io.timecoin.node.finality;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.MempoolSize;
 import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tracks how long the mempool has been rejecting new payments as BUSY. */
+/** Tracks how long the mempool has been rejecting new payments as BUSY, and holding back approvals. */
 final class BackPressure {
     /** At peak load the mempool is busy before every block, so only a longer period counts as an outage. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);
@@ -17,6 +19,7 @@ final class BackPressure {
     private final Mempool mempool;
     private Optional<Instant> refusingSince = Optional.empty();
     private Instant lastPause = Instant.MIN;
+    private Instant lastCheapPause = Instant.MIN;
     private boolean isReported;
 
     BackPressure(FinalityChain chain, Mempool mempool) {
@@ -25,7 +28,10 @@ final class BackPressure {
     }
 
     /** Called after every event. */
-    void observe(Instant now) {
+    void observe(Instant now, boolean holdsBackCheap) {
+        if (holdsBackCheap) {
+            lastCheapPause = now;
+        }
         boolean isPaused = mempool.isBusy(chain.blockBytes());
         if (isPaused) {
             lastPause = now;
@@ -40,9 +46,10 @@ final class BackPressure {
                         && !now.isBefore(refusingSince.get().plus(REPORTED_AFTER));
     }
 
-    /** Returns when approvals were last paused to wait for a block. */
-    Instant lastPause() {
-        return lastPause;
+    /** Returns when the approval of such a transaction last had to wait for a block. */
+    Instant lastPause(PendingTransaction pending) {
+        boolean isQueued = pending.priority() == Priority.CHEAP && !pending.isApproved();
+        return isQueued && lastCheapPause.isAfter(lastPause) ? lastCheapPause : lastPause;
     }
 
     /** Describes a sustained rejection of payments, as a sentence fragment about the node; otherwise empty. */

@@ -1,11 +1,14 @@
 package io.timecoin.node.finality;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict;
+import io.timecoin.node.finality.admission.LoadPolicies;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.approval.Approvals;
+import io.timecoin.node.finality.mempool.AbandonedPayments;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PendingState;
@@ -26,6 +29,8 @@ final class Certifier {
     private final TransactionRules rules;
     private final Mempool mempool;
     private final Orphans orphans;
+    private final AbandonedPayments abandoned;
+    private final LoadPolicies policies;
     private final SpendableOutputs outputs;
     private final Approvals approvals;
     private final BufferedStore store;
@@ -39,6 +44,8 @@ final class Certifier {
             TransactionRules rules,
             Mempool mempool,
             Orphans orphans,
+            AbandonedPayments abandoned,
+            LoadPolicies policies,
             SpendableOutputs outputs,
             Approvals approvals,
             BufferedStore store,
@@ -48,6 +55,8 @@ final class Certifier {
         this.rules = rules;
         this.mempool = mempool;
         this.orphans = orphans;
+        this.abandoned = abandoned;
+        this.policies = policies;
         this.outputs = outputs;
         this.approvals = approvals;
         this.store = store;
@@ -82,19 +91,19 @@ final class Certifier {
     /** Removes a transaction from the mempool without notifying subscribers. */
     void remove(PendingTransaction pending) {
         mempool.remove(pending);
-        approvals.dequeue(pending.txid());
+        approvals.dequeue(pending);
         orphans.remove(pending);
     }
 
     void drop(PendingTransaction pending, String reason) {
         remove(pending);
+        abandoned.add(pending.txid());
         announcements.dropped(pending, reason);
     }
 
     private void advanceOne(PendingTransaction pending) {
-        if (pending.state() instanceof Waiting waiting
-                && outputs.areAvailable(pending.transaction())) {
-            checkInputs(pending, waiting);
+        if (pending.state() instanceof Waiting) {
+            checkInputs(pending);
         }
         if (pending.state() instanceof Valid valid) {
             Optional<FinalityCertificate> proof =
@@ -107,10 +116,19 @@ final class Certifier {
         }
     }
 
-    private void checkInputs(PendingTransaction pending, Waiting waiting) {
-        switch (rules.under(chain.rules()).checkInputs(pending.transaction(), outputs::available)) {
+    private void checkInputs(PendingTransaction pending) {
+        Transaction transaction = pending.transaction();
+        if (!outputs.areAvailable(transaction)) {
+            if (orphans.contains(pending) && rules.spendsForeign(transaction, outputs::available)) {
+                drop(pending, "an input belongs to another key");
+            } else if (pending.hasQuorum(chain.members().quorum())) {
+                mempool.awaitOnlyParents(pending);
+            }
+            return;
+        }
+        switch (rules.under(chain.rules()).checkInputs(transaction, outputs::available)) {
             case TransactionVerdict.Valid(_, long fee) -> {
-                pending.transitionTo(waiting.valid(fee));
+                mempool.validated(pending, fee, step.now());
                 orphans.remove(pending);
             }
             case TransactionVerdict.Invalid(_, String sentence) -> drop(pending, sentence);
@@ -119,6 +137,7 @@ final class Certifier {
 
     private void certify(PendingTransaction pending, Valid valid, FinalityCertificate certificate) {
         boolean again = pending.isFinal();
+        policies.certifying(pending);
         pending.certify(valid, certificate, step.now());
         mempool.certified(pending);
         approvals.certified(pending);

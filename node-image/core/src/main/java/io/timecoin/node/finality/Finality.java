@@ -11,6 +11,9 @@ import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.admission.LoadPolicies;
+import io.timecoin.node.finality.admission.MempoolAdmission;
+import io.timecoin.node.finality.admission.PaymentSource;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -25,12 +28,12 @@ import io.timecoin.node.finality.gate.ApprovalGate;
 import io.timecoin.node.finality.gate.ApprovalObstacle;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.handover.LockedTransactions;
+import io.timecoin.node.finality.handover.TakeoverListener;
+import io.timecoin.node.finality.mempool.AbandonedPayments;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
-import io.timecoin.node.finality.mempool.PaymentSource;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
-import io.timecoin.node.finality.mempool.TopologicalSort;
 import io.timecoin.node.finality.mempool.UtxoSums;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.BoundedMap;
@@ -63,6 +66,7 @@ public final class Finality {
     private final Optional<Signer> own;
     private final BufferedStore store;
     private final Mempool mempool = new Mempool();
+    private final AbandonedPayments abandoned = new AbandonedPayments();
     private final EarlyApprovals early;
     private final Set<Hash> confirmed =
             Collections.newSetFromMap(new BoundedMap<>(MAX_RECENTLY_CONFIRMED));
@@ -81,6 +85,7 @@ public final class Finality {
     private final Certifier certifier;
     private final TransactionIntake intake;
     private final BackPressure backPressure;
+    private final LoadPolicies policies;
     private long set;
 
     /** @param own this node's signer, if it is a masternode */
@@ -96,9 +101,10 @@ public final class Finality {
         this.set = chain.set();
         this.early = new EarlyApprovals(chain);
         Orphans orphans = new Orphans();
+        this.policies = new LoadPolicies(chain, mempool, store, step);
         this.backPressure = new BackPressure(chain, mempool);
         this.rebroadcaster = new Rebroadcaster(chain, mempool, orphans, store, step);
-        this.outputs = new SpendableOutputs(chain, mempool, store);
+        this.outputs = new SpendableOutputs(chain, mempool, orphans, store);
         UtxoSums sums = new UtxoSums(mempool, outputs, slices);
         this.contents = new MempoolView(chain, mempool, store, sums);
 
@@ -119,7 +125,7 @@ public final class Finality {
                         gate,
                         slices,
                         step,
-                        this::readmit);
+                        new Readmission());
         this.probe = new ApprovalProbe(rules, own);
         this.doubles = new DoubleApprovalDetector(mempool, early, store, step);
         this.approvals =
@@ -131,11 +137,13 @@ public final class Finality {
                         store,
                         gate,
                         handover,
+                        policies,
                         step,
                         this::approved);
         this.certifier =
                 new Certifier(
-                        chain, rules, mempool, orphans, outputs, approvals, store, sums, step);
+                        chain, rules, mempool, orphans, abandoned, policies, outputs, approvals,
+                        store, sums, step);
         this.cleaner =
                 new MempoolCleaner(
                         mempool,
@@ -147,8 +155,19 @@ public final class Finality {
                         step);
         this.intake =
                 new TransactionIntake(
-                        chain, rules, store, mempool, confirmed, orphans, outputs, early, doubles,
-                        certifier, step);
+                        chain,
+                        store,
+                        mempool,
+                        confirmed,
+                        abandoned,
+                        orphans,
+                        outputs,
+                        early,
+                        doubles,
+                        new MempoolAdmission(
+                                chain, rules, store, mempool, outputs, orphans, policies),
+                        certifier,
+                        step);
     }
 
     /** Handles an event and returns the effects to perform, in order. */
@@ -159,9 +178,9 @@ public final class Finality {
             case FinalityEvent.Submitted(long ticket, Transaction transaction) ->
                     step.add(
                             new FinalityEffect.Answer(
-                                    ticket, intake.admit(transaction, PaymentSource.CLIENT, true)));
+                                    ticket, intake.admit(transaction, PaymentSource.CLIENT)));
             case FinalityEvent.Gossiped(Transaction transaction, boolean relay) -> {
-                intake.admit(transaction, PaymentSource.PEER, relay);
+                intake.admit(transaction, relay ? PaymentSource.PEER : PaymentSource.VOTER);
                 handover.onTransaction(transaction.txid(), transaction);
             }
             case FinalityEvent.Approved(ApprovalBatch batch) -> approved(batch);
@@ -178,7 +197,7 @@ public final class Finality {
         }
         handover.arm();
         approvals.arm();
-        backPressure.observe(time);
+        backPressure.observe(time, approvals.holdsBackCheap());
         return step.end();
     }
 
@@ -239,7 +258,9 @@ public final class Finality {
 
     /** Returns a request for transactions that others have approved and this node lacks, if there are any. */
     public Optional<FinalityEffect> requestUnknownTransactions() {
-        return early.requestFor(early.nextUnknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
+        return early.requestFor(
+                early.nextUnknown(Rebroadcaster.LIMIT, abandoned::contains),
+                own.map(Signer::publicKey));
     }
 
     /** Returns all that keeps this node from approving payments now; see {@link ApprovalGate}. */
@@ -255,6 +276,11 @@ public final class Finality {
     /** Describes a sustained rejection of payments, as a sentence fragment about the node; otherwise empty. */
     public Optional<String> describeOverload() {
         return backPressure.blockedReason();
+    }
+
+    /** Whether a payment that does not pay for its size may be refused now, because the next block is nearly full. */
+    public boolean needsFeeBySize() {
+        return !policies.leftover().hasSpaceFor(TransactionRules.MAX_BYTES);
     }
 
     /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
@@ -277,20 +303,31 @@ public final class Finality {
     }
 
     private void start() {
-        for (Transaction transaction : TopologicalSort.sort(Mempool.asManyAsFit(store.pending()))) {
-            intake.admit(transaction, PaymentSource.STORE, false);
-            mempool.find(transaction.txid()).ifPresent(PendingTransaction::restoreLock);
-        }
+        new StoredPayments(chain, store, abandoned, policies.dust())
+                .load()
+                .forEach(transaction -> intake.admit(transaction, PaymentSource.STORE));
         handover.start();
         step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_INTERVAL));
     }
 
-    /** Readmits a transaction that the previous set approved or may have approved, so the new set approves it. */
-    private void readmit(Transaction transaction) {
-        Hash txid = transaction.txid();
-        intake.dropConflicts(transaction, txid);
-        intake.admit(transaction, PaymentSource.PEER, false);
-        mempool.find(txid).ifPresent(certifier::advance);
+    /** Keeps the mempool in step with the locks that the handover takes over. */
+    private final class Readmission implements TakeoverListener {
+        @Override
+        public void locked(Transaction transaction) {
+            Hash txid = transaction.txid();
+            intake.dropConflicts(transaction, txid);
+            intake.admit(transaction, PaymentSource.TAKEOVER);
+            mempool.find(txid).ifPresent(certifier::advance);
+        }
+
+        @Override
+        public void contested(OutPoint outpoint) {
+            mempool.spender(outpoint)
+                    .filter(spender -> !spender.isFinal())
+                    .ifPresent(spender ->
+                            certifier.drop(
+                                    spender, "voters have locked rival spends of " + outpoint));
+        }
     }
 
     private void timerFired(FinalityTimer timer) {
@@ -333,10 +370,10 @@ public final class Finality {
         body.ifPresent(known -> handover.onTransaction(txid, known));
         if (certificate.set() != chain.set()) {
             handover.onCertificate(certificate, body);
-            body.ifPresent(known -> intake.admit(known, PaymentSource.PEER, false));
+            body.ifPresent(known -> intake.admit(known, PaymentSource.VOTER));
             return;
         }
-        body.ifPresent(known -> intake.admit(known, PaymentSource.CERTIFICATE, false));
+        body.ifPresent(known -> intake.admit(known, PaymentSource.CERTIFICATE));
         mempool.find(txid)
                 .filter(pending -> !pending.isCertified())
                 .ifPresent(pending -> {
@@ -350,6 +387,7 @@ public final class Finality {
         List<Transaction> newParents = cleaner.committed(block);
         handover.committed(block);
         rebroadcaster.committed(block);
+        policies.dust().committed(block);
         // Switch sets first: no approval from the previous set may count in the new one.
         if (chain.set() != set) {
             // The key has approved in no set that begins above its old head. After a resync onto
@@ -380,9 +418,13 @@ public final class Finality {
 
     private void resend() {
         rebroadcaster
-                .expired(backPressure.lastPause())
+                .expired(backPressure::lastPause)
                 .forEach(pending -> certifier.drop(pending, "no quorum approved it in time"));
-        approvals.resend(rebroadcaster.relay(certifier::advance));
+        policies.leftover().expire();
+        policies.throttle().tick();
+        if (policies.throttle().allowsRebroadcast()) {
+            approvals.resend(rebroadcaster.relay(certifier::advance));
+        }
         rebroadcaster.broadcastCertificates();
         requestUnknownTransactions().ifPresent(step::add);
         handover.tick();

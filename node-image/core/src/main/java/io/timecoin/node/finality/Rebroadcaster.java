@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,16 +35,19 @@ final class Rebroadcaster {
      * An uncertified transaction expires after this time; its locks remain and it can be resubmitted. The timeout
      * restarts while approvals are paused, which can last a whole block interval.
      */
-    private static final Duration EXPIRES_AFTER = Duration.ofMinutes(10);
+    static final Duration EXPIRES_AFTER = Duration.ofMinutes(10);
 
-    /** An orphan transaction expires after this time. */
-    private static final Duration ORPHAN_EXPIRES_AFTER = Duration.ofSeconds(30);
+    /** An orphan expires after this time, and so does a payment that a peer has brought back. */
+    private static final Duration BRIEF_STAY = Duration.ofSeconds(30);
 
     /** Maximum number of transactions resent or requested per round; the rest follow two seconds later. */
     static final int LIMIT = 500;
 
     /** Maximum bytes of transactions resent per round, so that votes do not queue behind them. */
     private static final long LIMIT_BYTES = TransactionRules.MAX_BYTES;
+
+    /** Transactions up to this size never wait for larger ones; a whole round of them is another {@link #LIMIT_BYTES}. */
+    private static final long SMALL_BYTES = LIMIT_BYTES / LIMIT;
 
     /**
      * Approvals of certified transactions that all masternodes together resend per round. They only show a returning
@@ -88,11 +92,11 @@ final class Rebroadcaster {
     /**
      * Returns the transactions that have expired.
      *
-     * @param lastPause when approvals were last paused
+     * @param lastPause returns when the approval of a transaction was last held back
      */
-    List<PendingTransaction> expired(Instant lastPause) {
+    List<PendingTransaction> expired(Function<PendingTransaction, Instant> lastPause) {
         return mempool.uncertified().stream()
-                .filter(pending -> isExpired(pending, lastPause))
+                .filter(pending -> isExpired(pending, lastPause.apply(pending)))
                 .toList();
     }
 
@@ -182,7 +186,9 @@ final class Rebroadcaster {
         List<PendingTransaction> selected = new ArrayList<>();
         Instant latest = Instant.MAX;
         for (PendingTransaction pending : among) {
-            if (pending.sentAt().isBefore(latest) && isDue(pending.sentAt())) {
+            if (pending.sentAt().isBefore(latest)
+                    && isDue(pending.sentAt())
+                    && !pending.isReturned()) {
                 selected.add(pending);
                 if (selected.size() == 2 * limit) {
                     keepEarliest(selected, limit);
@@ -200,22 +206,25 @@ final class Rebroadcaster {
     }
 
     private static List<PendingTransaction> withinLimit(List<PendingTransaction> due) {
-        long bytes = 0;
-        for (int i = 0; i < due.size(); i++) {
-            bytes += due.get(i).bytes();
-            if (bytes > LIMIT_BYTES) {
-                return due.subList(0, i);
+        List<PendingTransaction> within = new ArrayList<>();
+        long largeBytes = 0;
+        for (PendingTransaction pending : due) {
+            boolean isSmall = pending.bytes() <= SMALL_BYTES;
+            largeBytes += isSmall ? 0 : pending.bytes();
+            if (isSmall || largeBytes <= LIMIT_BYTES) {
+                within.add(pending);
             }
         }
-        return due;
+        return within;
     }
 
     private boolean isExpired(PendingTransaction pending, Instant lastPause) {
         Instant arrived = pending.arrivedAt();
         Instant end =
                 orphans.contains(pending)
-                        ? arrived.plus(ORPHAN_EXPIRES_AFTER)
-                        : (arrived.isAfter(lastPause) ? arrived : lastPause).plus(EXPIRES_AFTER);
+                        ? arrived.plus(BRIEF_STAY)
+                        : (arrived.isAfter(lastPause) ? arrived : lastPause)
+                                .plus(pending.isReturned() ? BRIEF_STAY : EXPIRES_AFTER);
         return !pending.isFinal() && end.isBefore(step.now());
     }
 }

@@ -3,19 +3,21 @@ package io.timecoin.node.finality;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.admission.MempoolAdmission;
+import io.timecoin.node.finality.admission.PaymentSource;
+import io.timecoin.node.finality.api.BusyCause;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
+import io.timecoin.node.finality.mempool.AbandonedPayments;
 import io.timecoin.node.finality.mempool.Mempool;
-import io.timecoin.node.finality.mempool.MempoolAdmission;
 import io.timecoin.node.finality.mempool.Orphans;
-import io.timecoin.node.finality.mempool.PaymentSource;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
@@ -28,65 +30,66 @@ final class TransactionIntake {
     private final BufferedStore store;
     private final Mempool mempool;
     private final Set<Hash> confirmed;
+    private final AbandonedPayments abandoned;
     private final Orphans orphans;
     private final SpendableOutputs outputs;
     private final EarlyApprovals early;
     private final DoubleApprovalDetector doubles;
+    private final MempoolAdmission admission;
     private final Certifier certifier;
     private final Step<FinalityEffect> step;
-    private final MempoolAdmission admission;
     private final FinalityNotifier announcements;
 
     TransactionIntake(
             FinalityChain chain,
-            TransactionRules rules,
             BufferedStore store,
             Mempool mempool,
             Set<Hash> confirmed,
+            AbandonedPayments abandoned,
             Orphans orphans,
             SpendableOutputs outputs,
             EarlyApprovals early,
             DoubleApprovalDetector doubles,
+            MempoolAdmission admission,
             Certifier certifier,
             Step<FinalityEffect> step) {
         this.chain = chain;
         this.store = store;
         this.mempool = mempool;
         this.confirmed = confirmed;
+        this.abandoned = abandoned;
         this.orphans = orphans;
         this.outputs = outputs;
         this.early = early;
         this.doubles = doubles;
+        this.admission = admission;
         this.certifier = certifier;
         this.step = step;
-        this.admission = new MempoolAdmission(chain, rules, mempool, outputs, orphans);
         this.announcements = new FinalityNotifier(chain, outputs, step);
     }
 
     /** Admits a transaction, unless it is already known or confirmed. */
-    SubmissionOutcome admit(Transaction transaction, PaymentSource origin, boolean relay) {
+    SubmissionOutcome admit(Transaction transaction, PaymentSource source) {
         Hash txid = transaction.txid();
         Optional<PendingTransaction> known = mempool.find(txid);
+        if (known.isPresent() && !source.isGossip()) {
+            noteSource(known.get(), source);
+        }
         if (known.isPresent() || confirmed.contains(txid)) {
             boolean isFinal = known.map(PendingTransaction::isFinal).orElse(true);
             return new SubmissionOutcome.Accepted(txid, isFinal);
         }
-        Optional<SubmissionOutcome> busy =
-                origin == PaymentSource.CLIENT ? admission.checkLoad() : Optional.empty();
-        return busy.isPresent() ? busy.get() : admitNew(transaction, origin, relay);
+        return admitNew(transaction, source);
     }
 
-    private SubmissionOutcome admitNew(
-            Transaction transaction, PaymentSource origin, boolean relay) {
+    private SubmissionOutcome admitNew(Transaction transaction, PaymentSource source) {
         Hash txid = transaction.txid();
         doubles.check(transaction, txid);
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
         Optional<FinalityCertificate> kept =
                 isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
         boolean isFinal =
-                origin == PaymentSource.CERTIFICATE
-                        || kept.isPresent()
-                        || early.voters(txid).size() >= chain.members().quorum();
+                source == PaymentSource.CERTIFICATE || kept.isPresent() || early.hasQuorum(txid);
         if (isFinal && !isOutsideBlocks && store.isInBlock(txid)) {
             early.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
@@ -94,20 +97,25 @@ final class TransactionIntake {
         if (isFinal) {
             dropConflicts(transaction, txid);
         }
-        Optional<SubmissionOutcome> malformed = admission.checkWellFormed(transaction);
-        if (malformed.isPresent()) {
-            return malformed.get();
-        }
         PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
-        Optional<SubmissionOutcome> refusal = admission.check(pending, origin, isFinal);
+        Optional<SubmissionOutcome.Refused> refusal =
+                admission.check(new MempoolAdmission.Candidate(pending, source, isFinal));
         if (refusal.isPresent()) {
+            if (source.isGossip() && isLasting(refusal.get())) {
+                abandoned.add(txid);
+            }
             return refusal.get();
         }
-        insert(pending, kept);
-        if (relay) {
+        noteSource(pending, source);
+        boolean hasEvicted = insert(pending, kept, isFinal);
+        // Payments that cost nothing could evict each other without end, so these wait for a
+        // rebroadcast.
+        boolean isChurn =
+                hasEvicted && (pending.priority() != Priority.ORDINARY || abandoned.contains(txid));
+        if (source.isEntry() && !isChurn) {
             step.add(new FinalityEffect.Relay(transaction));
         }
-        if (origin != PaymentSource.STORE) {
+        if (source != PaymentSource.STORE) {
             announcements.accepted(pending);
         } else if (pending.isCertificateStored()) {
             // Its locks are on disk too, so a restart with a full mempool rewrites nothing.
@@ -117,22 +125,53 @@ final class TransactionIntake {
         return new SubmissionOutcome.Accepted(txid, pending.isFinal());
     }
 
-    /** Adds a checked transaction to the mempool, with the approvals and the certificate that preceded it. */
-    private void insert(PendingTransaction pending, Optional<FinalityCertificate> kept) {
+    private void noteSource(PendingTransaction pending, PaymentSource source) {
+        pending.setReturned(source.isGossip() && abandoned.contains(pending.txid()));
+        if (source.isLocked()) {
+            pending.restoreLock();
+        }
+    }
+
+    /** Whether fetching the payment again soon would get the same answer. */
+    private static boolean isLasting(SubmissionOutcome.Refused refusal) {
+        return switch (refusal.reason()) {
+            case INVALID, CONFLICT -> true;
+            case UNKNOWN_INPUT, CHAIN_TOO_LONG -> false;
+            case BUSY -> !refusal.equals(BusyCause.LATE_BLOCK.refusal());
+        };
+    }
+
+    /**
+     * Adds a checked transaction to the mempool, with the approvals and the certificate that preceded it.
+     *
+     * @return whether others were evicted to make room
+     */
+    private boolean insert(
+            PendingTransaction pending, Optional<FinalityCertificate> kept, boolean isFinal) {
         Transaction transaction = pending.transaction();
         Hash txid = pending.txid();
+        if (pending.state() instanceof Waiting && outputs.hasUnknownInput(transaction)) {
+            orphans.add(pending);
+        }
         for (PendingTransaction orphan : mempool.conflicts(txid, transaction.spends())) {
             certifier.drop(orphan, "an input is unknown, and " + txid + " spends another");
         }
+        boolean hasEvicted = !isFinal && evictFor(pending);
+        kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
         mempool.add(pending);
-        if (pending.state() instanceof Waiting
-                && !outputs.areAvailableOrPending(transaction.spends())) {
-            orphans.add(pending);
-        }
         for (ApprovalBatch.Entry approval : early.take(txid)) {
             mempool.count(pending, approval);
         }
-        kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
+        return hasEvicted;
+    }
+
+    private boolean evictFor(PendingTransaction newcomer) {
+        Optional<PendingTransaction> next = mempool.nextToEvict(newcomer.bytes());
+        boolean evicts = next.isPresent();
+        for (; next.isPresent(); next = mempool.nextToEvict(newcomer.bytes())) {
+            certifier.drop(next.get(), "the mempool is full; it may be sent again");
+        }
+        return evicts;
     }
 
     /** Drops the rivals of a transaction that a quorum has, or may have, approved. */

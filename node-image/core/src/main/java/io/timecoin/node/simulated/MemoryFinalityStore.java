@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /** An in-memory {@link FinalityStore} for simulations and tests, which {@code StoreContract} holds to the real one. It starts empty. */
 public final class MemoryFinalityStore implements FinalityStore {
+    /** The free space of a small disk. Writes do not reduce it. */
+    private static final long FREE_BYTES = 10_000_000_000L;
+
     private final Map<OutPoint, OutputLock> locks = new TreeMap<>();
     private final Map<Hash, Transaction> pending = new TreeMap<>();
     private final Map<Hash, FinalityCertificate> certificates = new TreeMap<>();
@@ -27,6 +30,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     private final Set<OutPoint> spent = new TreeSet<>();
     private final Map<Hash, ReportedPayment> reported = new TreeMap<>();
     private final Map<Hash, NavigableSet<Hash>> reportedByParent = new TreeMap<>();
+    private long freeBytes = FREE_BYTES;
     private long adopted;
     private long abstainsThrough;
     private long adoptedBeforeRepair;
@@ -56,6 +60,10 @@ public final class MemoryFinalityStore implements FinalityStore {
     public void clearReported() {
         reported.clear();
         reportedByParent.clear();
+    }
+
+    public void setFreeBytes(long bytes) {
+        freeBytes = bytes;
     }
 
     public void adopt(long set) {
@@ -198,6 +206,11 @@ public final class MemoryFinalityStore implements FinalityStore {
     @Override
     public boolean isSpent(OutPoint outpoint) {
         return spent.contains(outpoint);
+    }
+
+    @Override
+    public long freeBytes() {
+        return freeBytes;
     }
 
     @Override

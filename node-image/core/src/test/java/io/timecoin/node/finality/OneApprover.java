@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
@@ -61,11 +62,15 @@ final class OneApprover {
     final MemoryFinalityStore disk = new MemoryFinalityStore();
     final Finality finality = restarted();
     final List<OutPoint> prefetched = new ArrayList<>();
+    private int minted;
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
     private RuleSet inForce = RuleSet.FIRST;
 
     /** Whether the masternode has caught up and lost none of its locks. */
     KeyState keyState = KeyState.caughtUp(true);
+
+    Duration blockInterval = Duration.ofMinutes(10);
+    Instant nextSlot = Instant.EPOCH.plus(blockInterval);
 
     OneApprover() {
         createCoin();
@@ -252,6 +257,27 @@ final class OneApprover {
         return SpendProof.sign(FinalityWorld.CHAIN, bare, owner);
     }
 
+    /** Creates a coin of the owner. */
+    Utxo newCoin(long value) {
+        Utxo made =
+                Utxo.of(
+                        new OutPoint(Sha256.hash(Bytes.utf8("coin " + minted++)), 0),
+                        new TxOutput(value, script()));
+        unspent.put(made.outpoint(), made);
+        return made;
+    }
+
+    /** Spends a coin with this fee. Outputs without value bring the payment to at most this size, and within 54 bytes of it. */
+    Transaction padded(Utxo spent, long fee, int bytes) {
+        Transaction small = signed(List.of(spent.outpoint()), 1, spent.value() - fee);
+        List<TxOutput> outputs = new ArrayList<>(small.outputs());
+        outputs.addAll(
+                Collections.nCopies(
+                        (int) (bytes - Bincode.size(small)) / 54, new TxOutput(0, script())));
+        return SpendProof.sign(
+                FinalityWorld.CHAIN, new Transaction(1, small.inputs(), outputs, 0, 0), owner);
+    }
+
     /** The same payment, validly signed by a key that owns nothing. */
     Transaction forged(Transaction payment) {
         return SpendProof.sign(FinalityWorld.CHAIN, payment, keys.signer("thief"));
@@ -344,6 +370,16 @@ final class OneApprover {
         @Override
         public long blockBytes() {
             return blockBytes;
+        }
+
+        @Override
+        public Instant nextSlot() {
+            return nextSlot;
+        }
+
+        @Override
+        public Duration blockInterval() {
+            return blockInterval;
         }
 
         @Override

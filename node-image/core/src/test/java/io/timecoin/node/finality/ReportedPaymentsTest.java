@@ -270,21 +270,45 @@ class ReportedPaymentsTest extends ScriptedVoters {
     @Test
     @Tag("slow")
     void aReportBeyondItsDiskQuotaNeverCountsAndHoldsUpNoOther() {
+        world.disk.setFreeBytes(500_000_000);
         changeSet();
 
         report(REPORTER, IntStream.range(0, 80).mapToObj(i -> invented(i, 17_000)).toList());
 
         assertThat(node.hasTakenOver()).isFalse();
-        assertThat(
-                        world.disk
-                                .reportedPayments()
-                                .map(ReportedPayment::transaction)
-                                .mapToLong(Bincode::size)
-                                .sum())
-                .isBetween(60_000_000L, 64_000_000L);
+        assertThat(reportedBytes()).isBetween(60_000_000L, 64_000_000L);
         report(2, List.of(world.payment()));
         assertThat(node.hasTakenOver()).isTrue();
         assertThat(node.lockedTransactions()).containsExactly(world.payment());
+    }
+
+    @Test
+    @Tag("slow")
+    void aHandoverThatWaitsForMoreThanTheLeastQuotaUsesAShareOfTheFreeDisk() {
+        List<Transaction> large =
+                IntStream.range(0, 75).mapToObj(i -> invented(i, 17_000)).toList();
+        world.disk.setFreeBytes(660_000_000);
+        report(REPORTER, large);
+        assertThat(reportedBytes())
+                .as("before the set has ended")
+                .isBetween(63_000_000L, 64_000_000L);
+
+        changeSet();
+        large.forEach(this::gossip);
+        assertThat(reportedBytes()).isBetween(65_000_000L, 66_000_000L);
+        assertThat(node.hasTakenOver()).isFalse();
+
+        world.disk.setFreeBytes(700_000_000);
+        large.forEach(this::gossip);
+        assertThat(node.hasTakenOver()).isTrue();
+    }
+
+    private long reportedBytes() {
+        return world.disk
+                .reportedPayments()
+                .map(ReportedPayment::transaction)
+                .mapToLong(Bincode::size)
+                .sum();
     }
 
     @Test

@@ -21,6 +21,8 @@ import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.step.Slices;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -339,6 +341,16 @@ final class SimulatedApprover implements FinalityChain {
     @Override
     public long blockBytes() {
         return BlockRules.MAX_BLOCK_BYTES;
+    }
+
+    @Override
+    public Instant nextSlot() {
+        return world.now().plus(blockInterval());
+    }
+
+    @Override
+    public Duration blockInterval() {
+        return Duration.ofMinutes(10);
     }
 
     @Override

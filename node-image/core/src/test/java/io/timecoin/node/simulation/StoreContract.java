@@ -151,6 +151,11 @@ public abstract class StoreContract<S> {
     }
 
     @Test
+    void theDiskHasRoomForMoreThanTheLeastQuotaOfAHandover() {
+        assertThat(start(create()).finality().freeBytes()).isGreaterThan(64_000_000);
+    }
+
+    @Test
     void aCommitDeletesTheLockAndThePaymentOfARivalButNotItsOtherLocks() {
         S store = create();
         FinalityStore finality = start(store).finality();

@@ -2,6 +2,7 @@ package io.timecoin.node.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.timecoin.node.finality.api.BusyCause;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public final class RuntimeMetrics {
     private final Timer writes;
     private final Timer checks;
     private final Timer finality;
+    private final CountersByKind<BusyCause> busy;
 
     public RuntimeMetrics(MeterRegistry registry) {
         metrics = new MetricFactory(registry);
@@ -59,6 +61,12 @@ public final class RuntimeMetrics {
                         "finality",
                         "Time to finality of payments submitted to this node",
                         FINALITY_BUCKETS);
+        busy =
+                metrics.counters(
+                        "payments.busy",
+                        "Payments of this node's clients that were answered with BUSY",
+                        "cause",
+                        BusyCause.class);
     }
 
     /** Exports the depth and the delay of the event loop's queue. The suppliers must be thread-safe. */
@@ -97,6 +105,11 @@ public final class RuntimeMetrics {
     /** Records the time to finality of a payment submitted to this node. */
     public void recordFinality(Duration took) {
         finality.record(took);
+    }
+
+    /** Counts a payment that a client must send again. */
+    public void countBusy(BusyCause cause) {
+        busy.count(cause);
     }
 
     /** Records the time that the core spent on one event. */

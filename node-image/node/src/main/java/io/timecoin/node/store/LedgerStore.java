@@ -24,6 +24,7 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.query.LedgerIndex;
+import io.timecoin.node.store.query.LockedPayments;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
 import io.timecoin.node.store.table.CertificatePageTable;
@@ -315,6 +316,17 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return reported.next(awaited, after);
     }
 
+    /** Counts what {@link #pending} returns, without decoding it. A payment that the journal evicts meanwhile may count twice. */
+    public LockedPayments lockedPayments() {
+        LongSummaryStatistics sizes =
+                journal.transactions().stream().mapToLong(Bincode::size).summaryStatistics();
+        rows.pages(Column.PENDING, Bytes.EMPTY, PENDING_PER_PAGE)
+                .flatMap(List::stream)
+                .filter(row -> journal.transaction(new Hash(row.key())).isEmpty())
+                .forEach(row -> sizes.accept(row.value().length()));
+        return new LockedPayments(sizes.getCount(), sizes.getSum());
+    }
+
     /** Returns the pending transactions that were evicted from the journal to their own rows. */
     Stream<Transaction> evicted() {
         return rows.pages(Column.PENDING, Bytes.EMPTY, PENDING_PER_PAGE)
@@ -351,6 +363,11 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public boolean isSpent(OutPoint outpoint) {
         return spender(outpoint).isPresent();
+    }
+
+    @Override
+    public long freeBytes() {
+        return rows.freeBytes();
     }
 
     @Override

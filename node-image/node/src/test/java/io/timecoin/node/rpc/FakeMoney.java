@@ -38,6 +38,7 @@ import io.timecoin.node.step.Slices;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -269,6 +270,16 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     @Override
     public long blockBytes() {
         return BlockRules.MAX_BLOCK_BYTES;
+    }
+
+    @Override
+    public Instant nextSlot() {
+        return NOW;
+    }
+
+    @Override
+    public Duration blockInterval() {
+        return Duration.ofSeconds(2);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.query.LockedPayments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,6 +265,13 @@ class JournalTest {
 
             assertThat(rows(Column.JOURNAL))
                     .isEqualTo(JournalWriter.MAX_BYTES / Bincode.size(seen.getFirst()));
+            store.write(List.of(new Write.Lock(seen.getFirst(), 1)));
+            model.saveLocks(seen.getFirst(), 1);
+            assertThat(store.ledger().lockedPayments())
+                    .as("the first is both evicted and in the journal")
+                    .isEqualTo(
+                            new LockedPayments(
+                                    seen.size(), seen.stream().mapToLong(Bincode::size).sum()));
             assertAsModel(store.ledger());
         }
     }

@@ -18,7 +18,18 @@ public final class Fees {
     /** The dust limit: the smallest nonzero output value. */
     public static final long DUST = 546;
 
+    /** Units per byte from which a payment pays for its size: the minimum fee covers 1,000 bytes. */
+    public static final long PER_BYTE = 100;
+
     private Fees() {}
+
+    /**
+     * Returns the fee that pays for this many serialized bytes. It is no rule of validity: a payment with less gets the block space that
+     * others leave (finality.md, Admission).
+     */
+    public static long forSize(long bytes) {
+        return bytes * PER_BYTE;
+    }
 
     /** Returns the minimum fee for a charged amount; see {@link RuleSet#chargesGains}. */
     public static long least(long charged) {

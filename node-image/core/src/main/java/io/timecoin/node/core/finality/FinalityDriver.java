@@ -45,6 +45,7 @@ import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -138,6 +139,16 @@ public final class FinalityDriver implements FinalityChain {
     }
 
     @Override
+    public Instant nextSlot() {
+        return genesis.slotTime(chain.height() + 1);
+    }
+
+    @Override
+    public Duration blockInterval() {
+        return Duration.ofSeconds(genesis.blockIntervalSeconds());
+    }
+
+    @Override
     public boolean allowsLongChains() {
         return ancestorLimit.areAllowed();
     }
@@ -213,7 +224,7 @@ public final class FinalityDriver implements FinalityChain {
     /** Selects the transactions for this node's block in a round. */
     public BlockContent includable(int round) {
         long rest = MEMBER_BYTES * (chain.membership().registered().size() + FIXED_PARTS);
-        Duration sinceSlot = Duration.between(genesis.slotTime(chain.height() + 1), step.now());
+        Duration sinceSlot = Duration.between(nextSlot(), step.now());
         long bytes = Math.min(budget.bytes(round, sinceSlot), BlockRules.MAX_BLOCK_BYTES - rest);
         return finality.contents().selectForBlock(step.now(), bytes, ancestorLimit.fitBlocks());
     }
@@ -307,7 +318,16 @@ public final class FinalityDriver implements FinalityChain {
                 certificate
                         .<FinalityEvent>map(checked ->
                                 new FinalityEvent.Certified(checked, Optional.of(transaction)))
-                        .orElseGet(() -> new FinalityEvent.Gossiped(transaction, false)));
+                        .orElseGet(
+                                () -> new FinalityEvent.Gossiped(transaction, !mayBeAsked(from))));
+    }
+
+    /** This node requests payments from voters, and from former ones whose locks it has yet to take over. Other peers only gossip. */
+    private boolean mayBeAsked(ConnectionId connection) {
+        return peers.isMember(connection)
+                || peers.key(connection)
+                        .filter(key -> finality.mayRequestReport(finality.adoptedSet(), key))
+                        .isPresent();
     }
 
     private void answerReportRequest(ConnectionId from, long wanted) {

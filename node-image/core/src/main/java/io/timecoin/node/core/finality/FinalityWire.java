@@ -39,9 +39,9 @@ public final class FinalityWire {
     static List<FinalityProof> answer(List<Hash> txids, MempoolView contents) {
         List<FinalityProof> proofs = new ArrayList<>();
         long bytes = 0;
-        for (Hash txid : txids) {
-            Optional<MempoolView.Known> known = contents.known(txid);
-            if (known.isPresent() && bytes < ANSWER_BYTES) {
+        for (int i = 0; i < txids.size() && bytes < ANSWER_BYTES; i++) {
+            Optional<MempoolView.Known> known = contents.known(txids.get(i));
+            if (known.isPresent()) {
                 bytes += bytes(known.get());
                 proofs.add(toWire(known.get().transaction(), known.get().certificate()));
             }

@@ -4,6 +4,8 @@ import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.masternode.MemberSet;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The view of the chain state that finality reads while it handles an event. */
@@ -31,6 +33,12 @@ public interface FinalityChain {
 
     /** Returns the maximum bytes of payments in the next block, given how fast blocks are currently decided. */
     long blockBytes();
+
+    /** Returns when the next block is due. That is in the past while the chain is late, halted or catching up. */
+    Instant nextSlot();
+
+    /** Returns the time between two slots. */
+    Duration blockInterval();
 
     /** Whether a new payment may have any number of ancestors in the mempool. */
     default boolean allowsLongChains() {

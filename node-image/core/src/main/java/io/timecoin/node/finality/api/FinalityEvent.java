@@ -23,7 +23,7 @@ public sealed interface FinalityEvent {
     /**
      * A peer gossiped a transaction.
      *
-     * @param relay whether to relay it, because the peer does not reach all masternodes itself
+     * @param relay whether to relay it, because the peer is no voter and does not reach all masternodes itself
      */
     record Gossiped(Transaction transaction, boolean relay) implements FinalityEvent {}
 

@@ -35,6 +35,9 @@ public interface FinalityStore {
     /** Returns the lowest txid above {@code after} of a reported payment that is waiting for this parent. */
     Optional<Hash> nextReported(Hash awaited, Hash after);
 
+    /** Returns the free space on the store's disk, in bytes. */
+    long freeBytes();
+
     /** Whether the transaction is in a block. */
     boolean isInBlock(Hash txid);
 

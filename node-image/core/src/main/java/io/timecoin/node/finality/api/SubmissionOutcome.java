@@ -31,7 +31,7 @@ public sealed interface SubmissionOutcome {
         CONFLICT,
         /** It has more than 25 ancestors in the mempool, and long chains are not enabled yet: wait for a block. */
         CHAIN_TOO_LONG,
-        /** Certified transactions fill more than two blocks, or the mempool is full: retry shortly. */
+        /** It may be accepted later; see {@link BusyCause}. */
         BUSY
     }
 }

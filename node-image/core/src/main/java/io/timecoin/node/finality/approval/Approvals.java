@@ -1,18 +1,20 @@
 package io.timecoin.node.finality.approval;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.admission.DustAllowance;
+import io.timecoin.node.finality.admission.LeftoverSpace;
+import io.timecoin.node.finality.admission.LoadPolicies;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityTimer;
-import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.gate.ApprovalGate;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.PendingState;
 import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -40,6 +42,8 @@ public final class Approvals {
     private final BufferedStore store;
     private final ApprovalGate gate;
     private final LockHandover handover;
+    private final LeftoverSpace leftover;
+    private final DustAllowance dust;
     private final Step<FinalityEffect> step;
     private final Consumer<ApprovalBatch> signed;
     private final Set<Hash> wished = new LinkedHashSet<>();
@@ -57,6 +61,7 @@ public final class Approvals {
             BufferedStore store,
             ApprovalGate gate,
             LockHandover handover,
+            LoadPolicies policies,
             Step<FinalityEffect> step,
             Consumer<ApprovalBatch> signed) {
         this.chain = chain;
@@ -66,15 +71,28 @@ public final class Approvals {
         this.store = store;
         this.gate = gate;
         this.handover = handover;
+        this.leftover = policies.leftover();
+        this.dust = policies.dust();
         this.step = step;
         this.signed = signed;
     }
 
-    /** Queues a transaction for approval, unless it is already approved; those are resent periodically instead. */
+    /**
+     * Queues a transaction for approval, unless it is already approved; those are resent periodically instead. A cheap one waits for leftover
+     * space, unless it is locked: an earlier set may have made it final.
+     */
     public void enqueue(PendingTransaction pending) {
-        if (own.isPresent() && !pending.isApproved() && wished.add(pending.txid())) {
-            arm();
+        if (own.isEmpty() || pending.isApproved()) {
+            return;
         }
+        if (pending.priority() != Priority.CHEAP || pending.isLocked()) {
+            leftover.dequeue(pending);
+            wished.add(pending.txid());
+        } else if (mayLock(pending) && dust.admits(pending)) {
+            // No payment expires while this queue waits, so it takes none that cannot be approved.
+            leftover.enqueue(pending);
+        }
+        arm();
     }
 
     /** Queues the probe, which is batched and signed with the payments but locks nothing. */
@@ -82,8 +100,9 @@ public final class Approvals {
         wished.add(ApprovalProbe.TXID);
     }
 
-    public void dequeue(Hash txid) {
-        wished.remove(txid);
+    public void dequeue(PendingTransaction pending) {
+        wished.remove(pending.txid());
+        leftover.dequeue(pending);
     }
 
     /**
@@ -92,7 +111,7 @@ public final class Approvals {
      * restart.
      */
     public void certified(PendingTransaction pending) {
-        dequeue(pending.txid());
+        dequeue(pending);
         handover.certified(pending.txid());
         if (pending.isApproved() || mayLock(pending)) {
             lock(pending);
@@ -101,7 +120,9 @@ public final class Approvals {
 
     /** Schedules the next batch if approvals are queued and allowed. */
     public void arm() {
-        if (!armed && !wished.isEmpty() && gate.allowsApprovals()) {
+        if (!armed
+                && (!wished.isEmpty() || leftover.next().isPresent())
+                && gate.allowsApprovals()) {
             armed = true;
             step.add(new FinalityEffect.Arm(FinalityTimer.APPROVE, untilNext()));
         }
@@ -120,11 +141,33 @@ public final class Approvals {
     public void flush() {
         armed = false;
         if (gate.allowsApprovals()) {
-            List<Hash> gathered = List.copyOf(wished);
+            List<Hash> gathered = new ArrayList<>(wished);
             wished.clear();
+            gathered.addAll(takeCheap());
             next = step.now().plus(BATCH_INTERVAL);
             approve(gathered);
         }
+    }
+
+    private List<Hash> takeCheap() {
+        List<Hash> txids = new ArrayList<>();
+        for (Optional<PendingTransaction> due = leftover.next();
+                due.isPresent();
+                due = leftover.next()) {
+            PendingTransaction pending = due.get();
+            leftover.dequeue(pending);
+            if (isApprovable(pending) && dust.admits(pending)) {
+                leftover.approving(pending);
+                dust.locked(pending.transaction(), pending.bytes());
+                txids.add(pending.txid());
+            }
+        }
+        return txids;
+    }
+
+    /** Whether cheap payments wait only for space in a block. */
+    public boolean holdsBackCheap() {
+        return leftover.hasQueued() && gate.allowsApprovals();
     }
 
     /** Resends approvals with a new signature. */
@@ -178,19 +221,18 @@ public final class Approvals {
     }
 
     private boolean mayLock(PendingTransaction pending) {
-        for (OutPoint spend : pending.transaction().spends()) {
-            Optional<OutputLock> lock = store.lock(spend);
-            if (lock.isPresent() && !lock.get().txid().equals(pending.txid())) {
-                return false;
-            }
-        }
-        return true;
+        return !store.isLockedOut(pending.transaction());
     }
 
     private void lock(PendingTransaction pending) {
         if (!pending.isApproved()) {
+            // A start loads only recent locks, and must not take a dead one for recent.
+            if (pending.isLocked() || pending.isReturned()) {
+                store.renewLocks(pending.transaction());
+            } else {
+                store.saveLocks(pending.transaction());
+            }
             pending.approve();
-            store.saveLocks(pending.transaction());
         }
         pending.sent(step.now());
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Buffers approvals that arrive before their transactions. */
 public final class EarlyApprovals {
@@ -50,6 +51,11 @@ public final class EarlyApprovals {
         return voters;
     }
 
+    /** Whether a quorum has approved the transaction. */
+    public boolean hasQuorum(Hash txid) {
+        return of(txid).size() >= chain.members().quorum();
+    }
+
     /** Returns the buffered approvals of a transaction. */
     List<ApprovalBatch.Entry> of(Hash txid) {
         List<ApprovalBatch.Entry> found = new ArrayList<>();
@@ -74,13 +80,18 @@ public final class EarlyApprovals {
     /**
      * Returns at most {@code limit} txids that others have approved and this node lacks. Each call starts with those of
      * another voter, because a faulty one may have approved txids that nobody has.
+     *
+     * @param isUnwanted tests for txids that are returned only with a quorum
      */
-    public List<Hash> nextUnknown(int limit) {
+    public List<Hash> nextUnknown(int limit, Predicate<Hash> isUnwanted) {
         List<Map<Hash, ApprovalBatch.Entry>> voters = new ArrayList<>(byVoter.values());
         Collections.rotate(voters, turn++);
         Set<Hash> unknown = new LinkedHashSet<>();
         for (Map<Hash, ApprovalBatch.Entry> kept : voters) {
-            kept.keySet().stream().limit(limit).forEach(unknown::add);
+            kept.keySet().stream()
+                    .filter(txid -> !isUnwanted.test(txid) || hasQuorum(txid))
+                    .limit(limit)
+                    .forEach(unknown::add);
         }
         return unknown.stream().limit(limit).toList();
     }

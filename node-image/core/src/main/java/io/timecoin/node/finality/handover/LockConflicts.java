@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.handover;
 
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
@@ -7,11 +8,12 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Locks the valid payments of earlier sets and resolves conflicts. Of two that spend the same output, the certified one
@@ -22,26 +24,32 @@ final class LockConflicts {
     /** Maximum number of txids per certificate request, which is as many as fit in a response. */
     private static final int MAX_TXIDS_PER_REQUEST = 64;
 
+    /** Bytes of transactions asked about in a round, on average. Each answer holds the whole transaction, and most are asked about for ever. */
+    private static final long BYTES_PER_ROUND = 64 * 1024;
+
     private final LockedTransactions locked;
     private final BufferedStore store;
     private final Step<FinalityEffect> step;
-    private final Consumer<Transaction> readmit;
+    private final TakeoverListener listener;
 
     /** The transactions that spend a contested output. */
-    private final Set<Hash> undecided = new LinkedHashSet<>();
+    private final SequencedSet<Hash> undecided = new LinkedHashSet<>();
 
     /** Locked since approvals were last allowed, so this node has approved none of them. */
     private final Set<Hash> unapproved = new LinkedHashSet<>();
+
+    /** Bytes that earlier rounds have asked about beyond their share. */
+    private long overdrawn;
 
     LockConflicts(
             LockedTransactions locked,
             BufferedStore store,
             Step<FinalityEffect> step,
-            Consumer<Transaction> readmit) {
+            TakeoverListener listener) {
         this.locked = locked;
         this.store = store;
         this.step = step;
-        this.readmit = readmit;
+        this.listener = listener;
     }
 
     /** Tracks a stored transaction if it is waiting for a certificate. */
@@ -91,10 +99,16 @@ final class LockConflicts {
         if (isApproving && transaction.spends().stream().noneMatch(spend -> holds(txid, spend))) {
             unapproved.add(txid);
         }
-        lock(transaction);
+        if (disputed.isEmpty() && !isFinal) {
+            // The new set has yet to approve it, and a start loads only recent locks.
+            locked.add(transaction);
+        } else {
+            lock(transaction);
+        }
         disputed.forEach(store::contest);
+        disputed.forEach(listener::contested);
         if (disputed.isEmpty()) {
-            readmit.accept(transaction);
+            listener.locked(transaction);
         } else {
             undecided.add(txid);
             undecided.addAll(rivals);
@@ -111,7 +125,7 @@ final class LockConflicts {
     void onCertificate(Transaction transaction) {
         if (isContested(transaction) && otherHolders(transaction).isEmpty()) {
             lock(transaction);
-            readmit.accept(transaction);
+            listener.locked(transaction);
         }
     }
 
@@ -122,13 +136,15 @@ final class LockConflicts {
 
     /** Returns the next transactions to request certificates for, in round-robin order. */
     List<Hash> nextUndecided() {
-        List<Hash> turn = undecided.stream().limit(MAX_TXIDS_PER_REQUEST).toList();
-        turn.forEach(undecided::remove);
-        List<Hash> open =
-                turn.stream()
-                        .filter(txid ->
-                                locked.findUndecided(txid).filter(this::isContested).isPresent())
-                        .toList();
+        overdrawn = Math.max(0, overdrawn - BYTES_PER_ROUND);
+        List<Hash> open = new ArrayList<>();
+        for (int i = 0;
+                i < MAX_TXIDS_PER_REQUEST && overdrawn < BYTES_PER_ROUND && !undecided.isEmpty();
+                i++) {
+            Optional<Transaction> next = locked.findUndecided(undecided.removeFirst());
+            overdrawn += next.map(Bincode::size).orElse(0L);
+            next.filter(this::isContested).ifPresent(transaction -> open.add(transaction.txid()));
+        }
         undecided.addAll(open);
         return open;
     }

@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -68,7 +67,6 @@ public final class LockHandover {
     private Instant reportedExpireAt = Instant.MAX;
     private boolean armed;
 
-    /** @param readmit called with each transaction that the next set must approve again */
     public LockHandover(
             FinalityChain chain,
             TransactionRules rules,
@@ -78,7 +76,7 @@ public final class LockHandover {
             ApprovalGate gate,
             Slices slices,
             Step<FinalityEffect> step,
-            Consumer<Transaction> readmit) {
+            TakeoverListener listener) {
         this.chain = chain;
         this.rules = rules;
         this.own = own;
@@ -89,8 +87,8 @@ public final class LockHandover {
         this.step = step;
         this.reporters = new Reporters(chain);
         this.reports = new ReceivedReports(chain);
-        this.reported = new ReportedPayments(store);
-        this.conflicts = new LockConflicts(locked, store, step, readmit);
+        this.reported = new ReportedPayments(chain, store);
+        this.conflicts = new LockConflicts(locked, store, step, listener);
         this.takeover = new Takeover(chain, rules, locked, reported, conflicts);
     }
 

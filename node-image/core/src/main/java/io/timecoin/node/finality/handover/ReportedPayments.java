@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.finality.store.BufferedStore;
 import java.util.Map;
@@ -13,16 +14,21 @@ import java.util.function.Consumer;
 
 /** Stores {@link ReportedPayment}s on disk, within a quota per reporter. */
 final class ReportedPayments {
-    /** Serialized bytes per reporter. An honest one has locked at most a full mempool plus as much that expired. */
-    static final long QUOTA_BYTES = 64_000_000;
+    /** Serialized bytes per reporter that any disk must hold: a full mempool, and more that has expired. */
+    private static final long MIN_QUOTA_BYTES = 64_000_000;
+
+    /** A reporter gets a voter's share of the free disk, divided by this, because the takeover copies its payments into locks. */
+    private static final int DISK_DIVISOR = 2;
 
     /** Maximum serialized bytes waiting to be written. A payment beyond the limit is requested again. */
     private static final long MAX_UNWRITTEN_BYTES = 4_000_000;
 
+    private final FinalityChain chain;
     private final BufferedStore store;
     private final Map<PublicKey, Long> usedBytes = new TreeMap<>();
 
-    ReportedPayments(BufferedStore store) {
+    ReportedPayments(FinalityChain chain, BufferedStore store) {
+        this.chain = chain;
         this.store = store;
     }
 
@@ -52,12 +58,19 @@ final class ReportedPayments {
     boolean offer(Transaction transaction, PublicKey reporter) {
         long bytes = Bincode.size(transaction);
         boolean fits =
-                usedBytes.getOrDefault(reporter, 0L) + bytes <= QUOTA_BYTES
+                isWithinQuota(usedBytes.getOrDefault(reporter, 0L) + bytes)
                         && store.unwrittenReportedBytes() + bytes <= MAX_UNWRITTEN_BYTES;
         if (fits) {
             add(new ReportedPayment(transaction, reporter, ReportedPayment.UNCHECKED));
         }
         return fits;
+    }
+
+    /** Locks that never become final add up without bound, so a handover that waits for them may use a share of the disk. */
+    private boolean isWithinQuota(long bytes) {
+        return bytes <= MIN_QUOTA_BYTES
+                || (store.adopted() < chain.set()
+                        && bytes <= store.freeBytes() / DISK_DIVISOR / chain.members().size());
     }
 
     /** Stores a new payment, ignoring the limits. */

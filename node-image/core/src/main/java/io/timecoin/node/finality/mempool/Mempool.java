@@ -1,7 +1,6 @@
 package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
@@ -11,24 +10,25 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.MempoolSize;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the transactions that are not in a block yet. Of two that spend the same output, only the first seen is kept.
- * Transaction count, total bytes and each owner's share are bounded.
+ * Transaction count and total bytes are bounded, and at the bound a newcomer evicts others by {@link Priority}.
  */
 public final class Mempool {
     /** Maximum number of transactions, certified or not: half a minute at 1,500 per second. */
@@ -36,9 +36,6 @@ public final class Mempool {
 
     /** Maximum serialized bytes; heap use is about three times as much. */
     static final long MAX_BYTES = 24_000_000;
-
-    /** Maximum number of uncertified transactions per owner, so that one owner cannot fill the mempool. */
-    static final int MAX_UNCERTIFIED_PER_OWNER = 12_500;
 
     /**
      * Maximum number of mempool ancestors until long chains are enabled: release 1.0.0 rejects a transaction with more,
@@ -60,7 +57,7 @@ public final class Mempool {
     private final Map<Hash, Set<PendingTransaction>> children = new LinkedHashMap<>();
     private final Map<Hash, PendingTransaction> certified = new LinkedHashMap<>();
     private final Map<Hash, PendingTransaction> uncertified = new LinkedHashMap<>();
-    private final Map<PublicKey, Integer> uncertifiedOf = new LinkedHashMap<>();
+    private final EvictionOrder evictable = new EvictionOrder();
     private final Set<PendingTransaction> largeCertified = new LinkedHashSet<>();
     private final Map<PublicKey, Integer> voterNumbers = new TreeMap<>();
     private long bytes;
@@ -71,16 +68,10 @@ public final class Mempool {
 
     private record BlockLookup(Block block, List<Optional<PendingTransaction>> payments) {}
 
-    /** Returns the leading transactions that fit in a mempool, allowing for final ones above its byte limit. */
-    public static List<Transaction> asManyAsFit(Stream<Transaction> transactions) {
-        List<Transaction> taken = new ArrayList<>();
-        long room = MAX_BYTES + (long) BUSY_BLOCKS * BlockRules.MAX_BLOCK_BYTES;
-        Iterator<Transaction> rest = transactions.limit(MAX_TRANSACTIONS).iterator();
-        while (room > 0 && rest.hasNext()) {
-            taken.add(rest.next());
-            room -= Bincode.size(taken.getLast());
-        }
-        return taken;
+    /** Whether a start can load this much, which allows for final transactions above the byte limit. */
+    public static boolean holdsAtStart(int transactions, long totalBytes) {
+        return transactions <= MAX_TRANSACTIONS
+                && totalBytes <= MAX_BYTES + (long) BUSY_BLOCKS * BlockRules.MAX_BLOCK_BYTES;
     }
 
     public Optional<PendingTransaction> find(Hash txid) {
@@ -138,16 +129,32 @@ public final class Mempool {
      * production. A transaction larger than a block counts as one block, because it gets a block of its own.
      */
     public boolean isBusy(long blockBytes) {
+        return backlogBytes(blockBytes) > BUSY_BLOCKS * blockBytes;
+    }
+
+    /** Returns the space that certified transactions take in blocks of this size; see {@link #isBusy}. */
+    public long backlogBytes(long blockBytes) {
         long excess = 0;
         for (PendingTransaction large : largeCertified) {
             excess += Math.max(0, large.bytes() - blockBytes);
         }
-        return certifiedBytes - excess > BUSY_BLOCKS * blockBytes;
+        return certifiedBytes - excess;
     }
 
-    /** Whether there is no room for a typical payment from any owner. */
+    /** Whether final transactions leave no room for a typical payment. */
     public boolean isFull() {
-        return all.size() >= MAX_TRANSACTIONS || bytes + TYPICAL_PAYMENT_BYTES > MAX_BYTES;
+        return !canMakeRoom(TYPICAL_PAYMENT_BYTES, Priority.ORDINARY);
+    }
+
+    /** Whether at least this many ordinary transactions have become valid after a time, and are not final yet. */
+    public boolean hasOrdinarySince(int count, Instant time) {
+        SequencedSet<PendingTransaction> ordinary = evictable.of(Priority.ORDINARY);
+        return ordinary.size() >= count
+                && ordinary.reversed().stream()
+                                .limit(count)
+                                .takeWhile(pending -> pending.validSince().isAfter(time))
+                                .count()
+                        == count;
     }
 
     /** Adds an approval of the current set; each voter counts once. */
@@ -161,11 +168,19 @@ public final class Mempool {
         pending.count(approval, number);
     }
 
-    /** Whether there is room for another transaction of this size from this owner. */
-    boolean hasRoom(long transactionBytes, PublicKey owner) {
-        return all.size() < MAX_TRANSACTIONS
-                && bytes + transactionBytes <= MAX_BYTES
-                && uncertifiedOf.getOrDefault(owner, 0) < MAX_UNCERTIFIED_PER_OWNER;
+    /** Whether another transaction of this size fits, once those with at most this priority are evicted. */
+    public boolean canMakeRoom(long transactionBytes, Priority evicted) {
+        MempoolSize freed = evictable.sizeUpTo(evicted);
+        return fits(all.size() - freed.transactions(), bytes - freed.bytes() + transactionBytes);
+    }
+
+    /** Returns the next transaction to evict for one of this size; empty once that fits. */
+    public Optional<PendingTransaction> nextToEvict(long transactionBytes) {
+        return fits(all.size(), bytes + transactionBytes) ? Optional.empty() : evictable.first();
+    }
+
+    private static boolean fits(int others, long totalBytes) {
+        return others < MAX_TRANSACTIONS && totalBytes <= MAX_BYTES;
     }
 
     /** Returns the mempool transaction that spends an output. */
@@ -187,7 +202,15 @@ public final class Mempool {
 
     /** Returns an output of a certified transaction, which may be spent before it is in a block. */
     Optional<Utxo> certifiedOutput(OutPoint outpoint) {
-        PendingTransaction parent = certified.get(outpoint.txid());
+        return outputOf(certified.get(outpoint.txid()), outpoint);
+    }
+
+    /** Returns an output that becomes spendable if its transaction is certified. */
+    Optional<Utxo> uncertifiedOutput(OutPoint outpoint) {
+        return outputOf(uncertified.get(outpoint.txid()), outpoint);
+    }
+
+    private static Optional<Utxo> outputOf(@Nullable PendingTransaction parent, OutPoint outpoint) {
         if (parent == null || !parent.isUnconfirmed()) {
             return Optional.empty();
         }
@@ -218,12 +241,24 @@ public final class Mempool {
         all.put(pending.txid(), pending);
         uncertified.put(pending.txid(), pending);
         bytes += pending.bytes();
-        uncertifiedOf.merge(pending.owner(), 1, Integer::sum);
+        evictable.update(pending);
         for (OutPoint outpoint : pending.transaction().spends()) {
             spenders.put(outpoint, pending);
             children.computeIfAbsent(outpoint.txid(), _ -> LinkedHashSet.newLinkedHashSet(1))
                     .add(pending);
         }
+    }
+
+    /** Records that the last input of a waiting transaction has become available; see {@link PendingTransaction#validate}. */
+    public void validated(PendingTransaction pending, long fee, Instant now) {
+        pending.validate(fee, now);
+        evictable.update(pending);
+    }
+
+    /** Protects a waiting transaction that a quorum has approved from eviction. */
+    public void awaitOnlyParents(PendingTransaction pending) {
+        pending.awaitOnlyParents();
+        evictable.update(pending);
     }
 
     /** Records that the transaction has just been certified. */
@@ -234,14 +269,12 @@ public final class Mempool {
         if (pending.bytes() > LARGE_BYTES) {
             largeCertified.add(pending);
         }
-        releaseOwnerQuota(pending.owner());
+        evictable.remove(pending);
     }
 
     /** Starts a new voter set, in which no transaction is certified yet. */
     public void beginSet() {
-        certified
-                .values()
-                .forEach(pending -> uncertifiedOf.merge(pending.owner(), 1, Integer::sum));
+
         certified.clear();
         uncertified.clear();
         uncertified.putAll(all);
@@ -249,6 +282,7 @@ public final class Mempool {
         voterNumbers.clear();
         certifiedBytes = 0;
         all.values().forEach(PendingTransaction::beginSet);
+        all.values().forEach(evictable::update);
     }
 
     public void remove(PendingTransaction pending) {
@@ -260,7 +294,7 @@ public final class Mempool {
             largeCertified.remove(pending);
         } else {
             uncertified.remove(pending.txid());
-            releaseOwnerQuota(pending.owner());
+            evictable.remove(pending);
         }
         for (OutPoint outpoint : pending.transaction().spends()) {
             spenders.remove(outpoint, pending);
@@ -276,9 +310,5 @@ public final class Mempool {
                 children.remove(parent);
             }
         }
-    }
-
-    private void releaseOwnerQuota(PublicKey owner) {
-        uncertifiedOf.computeIfPresent(owner, (_, count) -> count > 1 ? count - 1 : null);
     }
 }

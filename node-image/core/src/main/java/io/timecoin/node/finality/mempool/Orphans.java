@@ -6,7 +6,7 @@ import io.timecoin.node.crypto.Hash;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Tracks mempool transactions that spend unknown outputs, whose parents may still be in transit. */
+/** Tracks mempool transactions that spend unknown outputs, whose parents may still be in transit, and their descendants. */
 public final class Orphans {
     /** Orphans cost their sender nothing, so they get a small part of the mempool. */
     private static final int MAX_TRANSACTIONS = 2_000;
@@ -35,15 +35,19 @@ public final class Orphans {
     }
 
     public boolean contains(PendingTransaction pending) {
-        return txids.contains(pending.txid());
+        return contains(pending.txid());
     }
 
-    boolean hasRoomForFinal(PendingTransaction candidate) {
+    boolean contains(Hash txid) {
+        return txids.contains(txid);
+    }
+
+    public boolean hasRoomForFinal(PendingTransaction candidate) {
         return txids.size() < MAX_FINAL_TRANSACTIONS
                 && bytes + candidate.bytes() <= MAX_FINAL_BYTES;
     }
 
-    boolean hasRoom(PendingTransaction candidate) {
+    public boolean hasRoom(PendingTransaction candidate) {
         return txids.size() < MAX_TRANSACTIONS && bytes + candidate.bytes() <= MAX_BYTES;
     }
 }

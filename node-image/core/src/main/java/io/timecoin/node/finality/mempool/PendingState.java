@@ -29,11 +29,6 @@ public sealed interface PendingState {
     record Waiting(Optional<Proof> proof) implements PendingState {
         /** The state of a newly received transaction. */
         static final Waiting NEW = new Waiting(Optional.empty());
-
-        /** Returns the state once all inputs are available and the transaction may be approved. */
-        public Valid valid(long fee) {
-            return new Valid(fee, proof);
-        }
     }
 
     /**
@@ -73,7 +68,7 @@ public sealed interface PendingState {
     enum LocalApproval {
         /** Not approved or locked. */
         NONE,
-        /** Approved in an earlier set; its inputs remain locked. */
+        /** Its inputs are locked, after an earlier approval or a takeover. */
         LOCKED,
         /** Approved in the current set. */
         APPROVED;

@@ -4,7 +4,7 @@ import io.timecoin.node.certificate.finality.Approval;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
@@ -28,7 +28,7 @@ public final class PendingTransaction {
     private final Transaction transaction;
     private final Hash txid;
     private final long bytes;
-    private final PublicKey owner;
+
     private final Instant arrivedAt;
 
     /** Kept only until they form a certificate, because each retains its whole batch. */
@@ -39,8 +39,11 @@ public final class PendingTransaction {
 
     private boolean isCertificateStored;
     private boolean isConfirmed;
+    private boolean isReturned;
+    private boolean awaitsOnlyParents;
     private PendingState state = Waiting.NEW;
     private LocalApproval signingState = LocalApproval.NONE;
+    private Instant validSince;
     private Instant sentAt;
     private Instant certificateSentAt;
     private Optional<FinalityCertificate> shown = Optional.empty();
@@ -50,9 +53,9 @@ public final class PendingTransaction {
         this.transaction = transaction;
         this.txid = txid;
         this.bytes = Bincode.size(transaction);
-        this.owner =
-                SpendProof.parse(transaction.inputs().getFirst().scriptSig()).orElseThrow().key();
+
         this.arrivedAt = arrivedAt;
+        this.validSince = arrivedAt;
         this.sentAt = arrivedAt;
         this.certificateSentAt = arrivedAt;
     }
@@ -70,9 +73,28 @@ public final class PendingTransaction {
         return bytes;
     }
 
-    /** Returns the key of the first input, whose mempool quota the transaction counts against. */
-    PublicKey owner() {
-        return owner;
+    public Priority priority() {
+        if (isFinal() || awaitsOnlyParents) {
+            return Priority.FINAL;
+        }
+        if (state instanceof Waiting) {
+            return Priority.WAITING;
+        }
+        return fee() < Fees.forSize(bytes) ? Priority.CHEAP : Priority.ORDINARY;
+    }
+
+    /** Whether a peer has brought it back after this node gave up on it. It then stays briefly, and is not rebroadcast. */
+    public boolean isReturned() {
+        return isReturned && !isFinal();
+    }
+
+    public void setReturned(boolean returned) {
+        isReturned = returned;
+    }
+
+    /** Returns when it last became valid, or the arrival time if it never did. */
+    public Instant validSince() {
+        return validSince;
     }
 
     public Instant arrivedAt() {
@@ -84,12 +106,13 @@ public final class PendingTransaction {
     }
 
     /**
-     * Moves the transaction to a new state.
+     * Records that all inputs are available and checked. In the mempool, use {@link Mempool#validated}.
      *
-     * @param next the result of a transition of {@link #state}
+     * @param fee in units of 10^-8 TIME
      */
-    public void transitionTo(PendingState next) {
-        state = next;
+    public void validate(long fee, Instant now) {
+        state = new Valid(fee, state.proof());
+        validSince = now;
     }
 
     public boolean isCertified() {
@@ -222,6 +245,16 @@ public final class PendingTransaction {
     /** Records a certificate received from a peer or the store. */
     public void receiveCertificate(FinalityCertificate proof) {
         shown = Optional.of(proof);
+    }
+
+    /** Whether {@link #proof} has a result. */
+    public boolean hasQuorum(int quorum) {
+        return shown.isPresent() || approvals.size() >= quorum;
+    }
+
+    /** Records that a quorum has approved it, although this node cannot certify it before its parents. */
+    void awaitOnlyParents() {
+        awaitsOnlyParents = true;
     }
 
     /** Returns the received certificate, or builds one if the collected approvals form a quorum. */

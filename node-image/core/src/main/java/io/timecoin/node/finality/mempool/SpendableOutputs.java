@@ -17,11 +17,14 @@ public final class SpendableOutputs {
 
     private final FinalityChain chain;
     private final Mempool mempool;
+    private final Orphans orphans;
     private final BufferedStore store;
 
-    public SpendableOutputs(FinalityChain chain, Mempool mempool, BufferedStore store) {
+    public SpendableOutputs(
+            FinalityChain chain, Mempool mempool, Orphans orphans, BufferedStore store) {
         this.chain = chain;
         this.mempool = mempool;
+        this.orphans = orphans;
         this.store = store;
     }
 
@@ -56,12 +59,16 @@ public final class SpendableOutputs {
         return transaction.spends().stream().allMatch(spend -> available(spend).isPresent());
     }
 
-    /** Whether each output is available, or will be once its mempool transaction is certified. */
-    public boolean areAvailableOrPending(List<OutPoint> outpoints) {
-        return outpoints.stream()
-                .allMatch(outpoint ->
-                        available(outpoint).isPresent()
-                                || mempool.find(outpoint.txid()).isPresent());
+    /** Returns an output that is available, or will be once its mempool transaction is certified. Anybody can invent an orphan. */
+    public Optional<Utxo> availableOrPending(OutPoint outpoint) {
+        return mempool.uncertifiedOutput(outpoint)
+                .filter(_ -> !orphans.contains(outpoint.txid()))
+                .or(() -> available(outpoint));
+    }
+
+    /** Whether an input of the transaction is neither available nor pending. */
+    public boolean hasUnknownInput(Transaction transaction) {
+        return transaction.spends().stream().anyMatch(spend -> availableOrPending(spend).isEmpty());
     }
 
     /** Returns the state of an output, or empty if it does not exist or a block has spent it. */

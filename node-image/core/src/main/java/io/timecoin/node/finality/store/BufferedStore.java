@@ -11,6 +11,7 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.step.Step;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -71,13 +72,44 @@ public final class BufferedStore implements FinalityStore {
 
     /** Permanently locks every input of the transaction for it. */
     public void saveLocks(Transaction transaction) {
-        long now = step.now().getEpochSecond();
-        OutputLock lock = new OutputLock(transaction.txid(), now);
+        saveLocks(transaction, step.now().getEpochSecond());
+    }
+
+    /** Like {@link #saveLocks}, but keeps the time of a lock that the transaction already holds. */
+    public void renewLocks(Transaction transaction) {
+        saveLocks(transaction, lockedAt(transaction).orElseGet(step::now).getEpochSecond());
+    }
+
+    /** Returns when the transaction was locked; empty unless it holds the lock of every input. */
+    public Optional<Instant> lockedAt(Transaction transaction) {
+        Optional<OutputLock> held = Optional.empty();
+        for (OutPoint spend : transaction.spends()) {
+            held = lock(spend).filter(lock -> lock.txid().equals(transaction.txid()));
+            if (held.isEmpty()) {
+                break;
+            }
+        }
+        return held.map(lock -> Instant.ofEpochSecond(lock.lockedAt()));
+    }
+
+    /** Whether an input of the transaction is locked for another one, or contested. */
+    public boolean isLockedOut(Transaction transaction) {
+        for (OutPoint spend : transaction.spends()) {
+            Optional<OutputLock> lock = lock(spend);
+            if (lock.isPresent() && !lock.get().txid().equals(transaction.txid())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void saveLocks(Transaction transaction, long lockedAt) {
+        OutputLock lock = new OutputLock(transaction.txid(), lockedAt);
         for (OutPoint spend : transaction.spends()) {
             buffer.locks.put(spend, lock);
         }
         buffer.transactions.put(transaction.txid(), transaction);
-        step.add(new FinalityEffect.Lock(transaction, now));
+        step.add(new FinalityEffect.Lock(transaction, lockedAt));
     }
 
     /** Marks the output as contested, which blocks every spend. */
@@ -208,6 +240,11 @@ public final class BufferedStore implements FinalityStore {
     public boolean isSpent(OutPoint outpoint) {
         indexBlocks();
         return buffer.spent.contains(outpoint) || disk.isSpent(outpoint);
+    }
+
+    @Override
+    public long freeBytes() {
+        return disk.freeBytes();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.timecoin.node.loop.EventLoop;
 import io.timecoin.node.loop.Inbox;
 import io.timecoin.node.loop.LoopClock;
 import io.timecoin.node.loop.TickLimits;
+import io.timecoin.node.metrics.LockMetrics;
 import io.timecoin.node.metrics.NodeMetrics;
 import io.timecoin.node.metrics.ProcessMetrics;
 import io.timecoin.node.metrics.RuntimeMetrics;
@@ -119,6 +120,7 @@ public final class Node implements AutoCloseable {
         RuntimeMetrics runtime = new RuntimeMetrics(registry);
         runtime.watchCertificate(setup.rpcCredentials()::certificateExpiry);
         runtime.watchData(config.dataDir());
+        LockMetrics.register(registry, store.ledger()::lockedPayments, clock::nanoTime);
         LoopInstrumentation timed = new LoopInstrumentation(runtime, gateway.inbox(), clock);
         // Signature checks and block encoding are CPU-bound, so one thread per CPU is enough.
         ExecutorService workers = Executors.newWorkStealingPool();
@@ -136,7 +138,8 @@ public final class Node implements AutoCloseable {
                 new Submissions(
                         new InFlightPayments(clock::nanoTime),
                         gateway.inbox()::add,
-                        runtime::recordFinality);
+                        runtime::recordFinality,
+                        runtime::countBusy);
         NodeMetrics metrics =
                 new NodeMetrics(registry, clock::now, setup.genesis().blockIntervalSeconds());
         metrics.setRebuildHeight(store.rebuiltFor());

@@ -3,6 +3,7 @@ package io.timecoin.node.app.runtime;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.BusyCause;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.methods.NodeQuery;
@@ -25,25 +26,28 @@ import java.util.function.Consumer;
  * <p>It applies backpressure: each transaction first waits for a slot in {@link InFlightPayments}.
  */
 final class Submissions {
-    private static final SubmissionOutcome BUSY =
-            new SubmissionOutcome.Refused(
-                    SubmissionOutcome.Reason.BUSY,
-                    "earlier payments are still waiting for approval; try again");
 
     private final AtomicLong tickets = new AtomicLong();
     private final Map<Long, Submission> admitted = new ConcurrentHashMap<>();
     private final InFlightPayments open;
     private final Consumer<NodeEvent> inbox;
     private final Consumer<Duration> finalAfter;
+    private final Consumer<BusyCause> busy;
 
     /**
      * @param inbox queues an event for the event loop without blocking
      * @param finalAfter receives each payment's time to finality
+     * @param busy receives the cause of each BUSY, on any thread
      */
-    Submissions(InFlightPayments open, Consumer<NodeEvent> inbox, Consumer<Duration> finalAfter) {
+    Submissions(
+            InFlightPayments open,
+            Consumer<NodeEvent> inbox,
+            Consumer<Duration> finalAfter,
+            Consumer<BusyCause> busy) {
         this.open = open;
         this.inbox = inbox;
         this.finalAfter = finalAfter;
+        this.busy = busy;
     }
 
     /**
@@ -61,9 +65,12 @@ final class Submissions {
                 open.advance();
                 outcome = submission.await(deadline + patience.toNanos());
             }
-            return outcome.orElseThrow(() ->
-                    new NodeUnavailableException(
-                            "the node is busy; look for the transaction later"));
+            if (outcome.isEmpty()) {
+                busy.accept(BusyCause.UNRESPONSIVE);
+                throw new NodeUnavailableException(BusyCause.UNRESPONSIVE.refusal().sentence());
+            }
+            outcome.flatMap(BusyCause::of).ifPresent(busy);
+            return outcome.get();
         };
     }
 
@@ -91,7 +98,7 @@ final class Submissions {
 
         @Override
         public void refused() {
-            answer.complete(BUSY);
+            answer.complete(BusyCause.IN_FLIGHT.refusal());
         }
 
         Optional<SubmissionOutcome> await(long deadline) throws InterruptedException {

@@ -10,6 +10,7 @@ import io.timecoin.node.chain.BincodeException;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.http.Json;
@@ -23,6 +24,9 @@ import java.util.List;
 record MempoolMethods(NodeQuery node) {
     /** In bytes. The reference node reports this limit without enforcing it, and clients expect the field. */
     private static final long MAX_MEMPOOL = 300_000_000;
+
+    /** {@code sizefee} is the fee for this many bytes. */
+    private static final long SIZE_FEE_BYTES = 1_000;
 
     List<Method> methods() {
         return List.of(
@@ -89,6 +93,7 @@ record MempoolMethods(NodeQuery node) {
 
     private JsonNode info() throws InterruptedException {
         List<PendingView> pending = node.finality(finality -> finality.contents().pending());
+        boolean needsFeeBySize = node.finality(Finality::needsFeeBySize);
         long bytes = pending.stream().mapToLong(PendingView::bytes).sum();
         return Json.object()
                 .put("bytes", bytes)
@@ -97,6 +102,7 @@ record MempoolMethods(NodeQuery node) {
                 .put("mempoolminfee", Amounts.decimal(Fees.MINIMUM))
                 .put("minrelaytxfee", Amounts.decimal(Fees.MINIMUM))
                 .put("size", pending.size())
+                .put("sizefee", Amounts.decimal(needsFeeBySize ? Fees.forSize(SIZE_FEE_BYTES) : 0))
                 .put("usage", bytes);
     }
 }

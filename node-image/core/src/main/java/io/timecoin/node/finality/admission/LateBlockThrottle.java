@@ -1,0 +1,102 @@
+package io.timecoin.node.finality.admission;
+
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
+import io.timecoin.node.step.Cooldown;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Puts blocks before new payments, by a congestion window on the ordinary payments that are in flight in the whole network.
+ *
+ * <p>Votes queue behind payments, so a slow payment while a block is late means overload, and closes the window. Either alone does not: a
+ * chain that is halted or catching up still finalizes payments quickly, and a payment with a rival never becomes final.
+ */
+public final class LateBlockThrottle {
+    /** A vote queues about as long as a payment at each of a block's three steps. */
+    private static final Duration SLOW_PAYMENT = Duration.ofMillis(350);
+
+    /** A block is late after the interval divided by this, but not before {@link #MIN_LATENESS}. */
+    private static final int LATE_DIVISOR = 10;
+
+    /** Half of the shortest interval, and more than three message delays across the world. */
+    private static final Duration MIN_LATENESS = Duration.ofSeconds(1);
+
+    /** Enough payments to learn how fast they become final. */
+    private static final int MIN_WINDOW = 4;
+
+    /** A payment that is not final by then may never be, so it stops counting. */
+    private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Overload thins rebroadcasts out, but must not end them: a payment may have lost a message. */
+    private static final int TICKS_PER_REBROADCAST = 8;
+
+    private final FinalityChain chain;
+    private final Mempool mempool;
+    private final Step<FinalityEffect> step;
+    private long overloadedTicks;
+    private int window = Mempool.MAX_TRANSACTIONS;
+    private Instant overloadedAt = Instant.MIN;
+    private Duration drainTime = Duration.ZERO;
+
+    LateBlockThrottle(FinalityChain chain, Mempool mempool, Step<FinalityEffect> step) {
+        this.chain = chain;
+        this.mempool = mempool;
+        this.step = step;
+    }
+
+    /** Whether a new payment must wait. */
+    public boolean isWindowFull() {
+        return window < Mempool.MAX_TRANSACTIONS
+                && mempool.hasOrdinarySince(window, step.now().minus(IN_FLIGHT_TIMEOUT));
+    }
+
+    /** Whether this {@link #tick} may add rebroadcasts to the queues. */
+    public boolean allowsRebroadcast() {
+        return overloadedTicks % TICKS_PER_REBROADCAST == 0;
+    }
+
+    /** Whether queues are still draining, which takes about as long as the last slow payment did. */
+    private boolean isOverloaded() {
+        return Cooldown.isRunning(overloadedAt, drainTime, step.now());
+    }
+
+    /** Called periodically, so that the window also opens while no payment becomes final. */
+    public void tick() {
+        if (isOverloaded()) {
+            overloadedTicks++;
+        } else {
+            overloadedTicks = 0;
+            widen(window);
+        }
+    }
+
+    /** Measures a payment that is becoming final. Those of other priorities wait for more than the queues. */
+    void certifying(PendingTransaction pending) {
+        Duration took = Duration.between(pending.validSince(), step.now());
+        if (!isBlockLate()) {
+            widen(1);
+        } else if (took.compareTo(SLOW_PAYMENT) > 0 && pending.priority() == Priority.ORDINARY) {
+            window = MIN_WINDOW;
+            overloadedAt = step.now();
+            drainTime = Collections.min(List.of(took, IN_FLIGHT_TIMEOUT));
+        }
+    }
+
+    private void widen(int payments) {
+        window = Math.min(window + payments, Mempool.MAX_TRANSACTIONS);
+    }
+
+    private boolean isBlockLate() {
+        Duration allowed =
+                Collections.max(
+                        List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
+        return step.now().isAfter(chain.nextSlot().plus(allowed));
+    }
+}

@@ -1,0 +1,112 @@
+package io.timecoin.node.finality.admission;
+
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.step.Cooldown;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
+/**
+ * Gives {@link Priority#CHEAP} payments the space that others leave in the next block, in their order of arrival. Approvals pause only
+ * when two blocks are full, so ordinary payments always keep the second.
+ */
+public final class LeftoverSpace {
+    /** Bytes that this node has approved and that are not final yet. Voters count apart, so the sum of theirs can overshoot a block. */
+    private static final long MAX_IN_FLIGHT_BYTES = TransactionRules.MAX_BYTES;
+
+    /** An approved payment stops counting after this long: it may have a rival, or other voters may have begun with another one. */
+    private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(10);
+
+    private record InFlight(long bytes, Instant since) {}
+
+    private final FinalityChain chain;
+    private final Mempool mempool;
+    private final Step<FinalityEffect> step;
+    private final SequencedSet<PendingTransaction> queue = new LinkedHashSet<>();
+    private final SequencedMap<Hash, InFlight> inFlight = new LinkedHashMap<>();
+    private long queuedBytes;
+    private long inFlightBytes;
+
+    LeftoverSpace(FinalityChain chain, Mempool mempool, Step<FinalityEffect> step) {
+        this.chain = chain;
+        this.mempool = mempool;
+        this.step = step;
+    }
+
+    /** Whether a further payment of this size would fit in the next block, after those that are queued. */
+    public boolean hasSpaceFor(long bytes) {
+        return fitsNextBlock(queuedBytes, bytes);
+    }
+
+    /** Queues a payment for its approval, unless it is queued already. */
+    public void enqueue(PendingTransaction pending) {
+        if (queue.add(pending)) {
+            queuedBytes += pending.bytes();
+        }
+    }
+
+    public void dequeue(PendingTransaction pending) {
+        if (queue.remove(pending)) {
+            queuedBytes -= pending.bytes();
+        }
+    }
+
+    /** Whether any payment is queued. */
+    public boolean hasQueued() {
+        return !queue.isEmpty();
+    }
+
+    /** Returns the first queued payment, if it may be approved now. */
+    public Optional<PendingTransaction> next() {
+        return queue.isEmpty()
+                ? Optional.empty()
+                : Optional.of(queue.getFirst())
+                        .filter(first ->
+                                inFlightBytes + first.bytes() <= MAX_IN_FLIGHT_BYTES
+                                        && fitsNextBlock(0, first.bytes()));
+    }
+
+    /** Counts a payment that this node is about to approve. */
+    public void approving(PendingTransaction pending) {
+        land(pending.txid());
+        inFlight.put(pending.txid(), new InFlight(pending.bytes(), step.now()));
+        inFlightBytes += pending.bytes();
+    }
+
+    /** Stops counting the payments that have not become final in time. */
+    public void expire() {
+        while (!inFlight.isEmpty()
+                && !Cooldown.isRunning(
+                        inFlight.firstEntry().getValue().since(), IN_FLIGHT_TIMEOUT, step.now())) {
+            land(inFlight.firstEntry().getKey());
+        }
+    }
+
+    void certified(PendingTransaction pending) {
+        land(pending.txid());
+    }
+
+    private void land(Hash txid) {
+        InFlight landed = inFlight.remove(txid);
+        if (landed != null) {
+            inFlightBytes -= landed.bytes();
+        }
+    }
+
+    /** Half a block suffices for any payment, or one that is larger than a block would wait for an empty mempool. */
+    private boolean fitsNextBlock(long ahead, long bytes) {
+        long block = chain.blockBytes();
+        return mempool.backlogBytes(block) + inFlightBytes + ahead + Math.min(bytes, block / 2)
+                <= block;
+    }
+}

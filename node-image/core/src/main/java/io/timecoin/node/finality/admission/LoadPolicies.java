@@ -1,0 +1,27 @@
+package io.timecoin.node.finality.admission;
+
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.store.BufferedStore;
+import io.timecoin.node.step.Step;
+
+/** The policies with a state of their own, which both admission and approvals consult. */
+public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle) {
+    /** Creates the policies of a node that has just started. */
+    public LoadPolicies(
+            FinalityChain chain, Mempool mempool, BufferedStore store, Step<FinalityEffect> step) {
+        this(
+                new LeftoverSpace(chain, mempool, step),
+                new DustAllowance(store),
+                new LateBlockThrottle(chain, mempool, step));
+    }
+
+    /** Called just before the mempool marks a payment as certified. */
+    public void certifying(PendingTransaction pending) {
+        leftover.certified(pending);
+        dust.release(pending.txid());
+        throttle.certifying(pending);
+    }
+}

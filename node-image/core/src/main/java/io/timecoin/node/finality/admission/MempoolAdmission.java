@@ -1,0 +1,230 @@
+package io.timecoin.node.finality.admission;
+
+import static io.timecoin.node.finality.admission.PaymentSource.CLIENT;
+import static io.timecoin.node.finality.admission.PaymentSource.STORE;
+import static java.util.function.Predicate.not;
+
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TransactionVerdict.Invalid;
+import io.timecoin.node.chain.TransactionVerdict.Valid;
+import io.timecoin.node.chain.TransactionVerdict.Violation;
+import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.SubmissionOutcome.Reason;
+import io.timecoin.node.finality.api.SubmissionOutcome.Refused;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.Orphans;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.Priority;
+import io.timecoin.node.finality.mempool.SpendableOutputs;
+import io.timecoin.node.finality.store.BufferedStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Decides whether a transaction may enter the mempool (finality.md, Admission). The first rule that refuses it gives the answer. */
+public final class MempoolAdmission {
+    /**
+     * A transaction that asks to enter.
+     *
+     * @param isFinal whether a quorum has approved it. If so, the only limit is that on orphans, because this node needs the transaction
+     *     to vote for its block
+     */
+    public record Candidate(PendingTransaction pending, PaymentSource source, boolean isFinal) {
+        Transaction transaction() {
+            return pending.transaction();
+        }
+    }
+
+    /** A check, and the sources of the payments that must pass it. */
+    private record Rule(
+            Predicate<Candidate> applies, Function<Candidate, Optional<Refused>> check) {
+        static Rule always(Function<Candidate, Optional<Refused>> check) {
+            return new Rule(_ -> true, check);
+        }
+
+        static Rule unlessFinal(
+                Predicate<PaymentSource> from, Function<Candidate, Optional<Refused>> check) {
+            return new Rule(
+                    candidate -> !candidate.isFinal() && from.test(candidate.source()), check);
+        }
+    }
+
+    /** The cheapest checks come first. Those after the inputs depend on the fee. */
+    private final List<Rule> admission =
+            List.of(
+                    Rule.unlessFinal(CLIENT::equals, _ -> checkBacklog()),
+                    Rule.unlessFinal(PaymentSource::isEntry, _ -> checkLateBlock()),
+                    Rule.always(this::checkForm),
+                    Rule.always(this::checkRivals),
+                    Rule.unlessFinal(PaymentSource::isGossip, this::checkLocks),
+                    Rule.unlessFinal(not(STORE::equals), this::checkAncestors),
+                    Rule.always(this::checkInputs),
+                    Rule.unlessFinal(not(PaymentSource::isLocked), this::checkDust),
+                    Rule.unlessFinal(CLIENT::equals, this::checkLeftoverSpace),
+                    Rule.unlessFinal(_ -> true, this::checkRoom),
+                    Rule.always(this::checkSignatures));
+
+    private final FinalityChain chain;
+    private final TransactionRules rules;
+    private final BufferedStore store;
+    private final Mempool mempool;
+    private final SpendableOutputs outputs;
+    private final Orphans orphans;
+    private final LoadPolicies policies;
+
+    public MempoolAdmission(
+            FinalityChain chain,
+            TransactionRules rules,
+            BufferedStore store,
+            Mempool mempool,
+            SpendableOutputs outputs,
+            Orphans orphans,
+            LoadPolicies policies) {
+        this.chain = chain;
+        this.rules = rules;
+        this.store = store;
+        this.mempool = mempool;
+        this.outputs = outputs;
+        this.orphans = orphans;
+        this.policies = policies;
+    }
+
+    /** Returns the rejection, if any. Marks the transaction as valid if all its inputs are available. */
+    public Optional<Refused> check(Candidate candidate) {
+        for (Rule rule : admission) {
+            Optional<Refused> refusal =
+                    rule.applies().test(candidate)
+                            ? rule.check().apply(candidate)
+                            : Optional.empty();
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Finality must not outpace block production. */
+    private Optional<Refused> checkBacklog() {
+        return busyIf(mempool.isBusy(chain.blockBytes()), BusyCause.BACKLOG);
+    }
+
+    private Optional<Refused> checkLateBlock() {
+        return busyIf(policies.throttle().isWindowFull(), BusyCause.LATE_BLOCK);
+    }
+
+    private Optional<Refused> checkForm(Candidate candidate) {
+        return rules.faultOfForm(candidate.transaction()).map(MempoolAdmission::rejection);
+    }
+
+    /** The first transaction seen wins, but an orphan is unchecked, so it yields to a payment whose inputs are all known. */
+    private Optional<Refused> checkRivals(Candidate candidate) {
+        List<PendingTransaction> rivals =
+                mempool.conflicts(candidate.pending().txid(), candidate.transaction().spends());
+        return rivals.isEmpty()
+                        || (rivals.stream().allMatch(this::isReplaceable)
+                                && !outputs.hasUnknownInput(candidate.transaction()))
+                ? Optional.empty()
+                : conflict(rivals.getFirst().txid() + " spends one of its inputs and came first");
+    }
+
+    private boolean isReplaceable(PendingTransaction rival) {
+        return orphans.contains(rival) && !rival.isFinal() && !rival.isLocked();
+    }
+
+    /** This node can never approve it, and fetches it if a quorum does. A client's payment is still relayed to that quorum. */
+    private Optional<Refused> checkLocks(Candidate candidate) {
+        return store.isLockedOut(candidate.transaction())
+                ? conflict("one of its inputs is locked for another transaction")
+                : Optional.empty();
+    }
+
+    private Optional<Refused> checkAncestors(Candidate candidate) {
+        return !chain.allowsLongChains() && mempool.isChainTooLong(candidate.transaction().spends())
+                ? Optional.of(
+                        new Refused(
+                                Reason.CHAIN_TOO_LONG,
+                                "it has more than %d unconfirmed ancestors, the limit until rule set %d activates; try again after a block"
+                                        .formatted(Mempool.MAX_ANCESTORS, RuleSet.THIRD.number())))
+                : Optional.empty();
+    }
+
+    private Optional<Refused> checkInputs(Candidate candidate) {
+        return switch (rules.under(chain.rules())
+                .checkInputs(candidate.transaction(), outputs::available)) {
+            case Valid(_, long fee) -> {
+                candidate.pending().validate(fee, candidate.pending().arrivedAt());
+                yield Optional.empty();
+            }
+            case Invalid invalid ->
+                    invalid.code() == Violation.UNKNOWN_INPUT
+                            ? checkWaiting(candidate)
+                            : Optional.of(rejection(invalid));
+        };
+    }
+
+    /** A payment that waits for a parent holds its other inputs, so it is checked against all that is known of them. */
+    private Optional<Refused> checkWaiting(Candidate candidate) {
+        Transaction transaction = candidate.transaction();
+        return switch (rules.under(chain.rules())
+                .checkInputs(transaction, outputs::availableOrPending)) {
+            case Valid _ -> Optional.empty();
+            case Invalid invalid ->
+                    invalid.code() == Violation.UNKNOWN_INPUT
+                                    && mayBeOrphan(candidate)
+                                    && !rules.spendsForeign(
+                                            transaction, outputs::availableOrPending)
+                            ? Optional.empty()
+                            : Optional.of(rejection(invalid));
+        };
+    }
+
+    private boolean mayBeOrphan(Candidate candidate) {
+        return candidate.isFinal()
+                ? orphans.hasRoomForFinal(candidate.pending())
+                : candidate.source() != CLIENT && orphans.hasRoom(candidate.pending());
+    }
+
+    private Optional<Refused> checkDust(Candidate candidate) {
+        return busyIf(!policies.dust().admits(candidate.pending()), BusyCause.DUST);
+    }
+
+    /** A peer's cheap payment waits for its turn instead, because another node has accepted it. */
+    private Optional<Refused> checkLeftoverSpace(Candidate candidate) {
+        PendingTransaction pending = candidate.pending();
+        return busyIf(
+                pending.priority() == Priority.CHEAP
+                        && !policies.leftover().hasSpaceFor(pending.bytes()),
+                BusyCause.CHEAP);
+    }
+
+    /** Old locks may be dead, so they displace no ordinary payment. */
+    private Optional<Refused> checkRoom(Candidate candidate) {
+        PendingTransaction pending = candidate.pending();
+        Priority evicted = candidate.source().isLocked() ? Priority.CHEAP : pending.priority();
+        return busyIf(!mempool.canMakeRoom(pending.bytes(), evicted), BusyCause.MEMPOOL_FULL);
+    }
+
+    private Optional<Refused> checkSignatures(Candidate candidate) {
+        return candidate.source() == STORE
+                ? Optional.empty()
+                : rules.faultOfSignatures(candidate.transaction()).map(MempoolAdmission::rejection);
+    }
+
+    private static Optional<Refused> busyIf(boolean isBusy, BusyCause cause) {
+        return isBusy ? Optional.of(cause.refusal()) : Optional.empty();
+    }
+
+    private static Optional<Refused> conflict(String sentence) {
+        return Optional.of(new Refused(Reason.CONFLICT, sentence));
+    }
+
+    private static Refused rejection(Invalid invalid) {
+        Reason reason =
+                invalid.code() == Violation.UNKNOWN_INPUT ? Reason.UNKNOWN_INPUT : Reason.INVALID;
+        return new Refused(reason, invalid.code() + ": " + invalid.sentence());
+    }
+}

@@ -1,0 +1,32 @@
+package io.timecoin.node.finality.admission;
+
+/** The origin of a transaction, which determines the rules of {@link MempoolAdmission} that apply. */
+public enum PaymentSource {
+    /** A client of this node. It is notified of a rejection and can retry. */
+    CLIENT,
+    /** A peer that is no voter. The transaction may arrive before its parents. */
+    PEER,
+    /** A voter, or a former one during a lock handover. The transaction may arrive before its parents. */
+    VOTER,
+    /** A peer that sent the transaction with a certificate of the current set. */
+    CERTIFICATE,
+    /** The lock handover, which has locked its inputs. */
+    TAKEOVER,
+    /** This node's store. The node checked the transaction and locked its inputs before it restarted. */
+    STORE;
+
+    /** Whether other nodes may learn of the transaction only through this one. */
+    public boolean isEntry() {
+        return this == CLIENT || this == PEER;
+    }
+
+    /** Whether another node sent it, without proof that it is final. */
+    public boolean isGossip() {
+        return this == PEER || this == VOTER;
+    }
+
+    /** Whether the store has its locks. */
+    public boolean isLocked() {
+        return this == TAKEOVER || this == STORE;
+    }
+}

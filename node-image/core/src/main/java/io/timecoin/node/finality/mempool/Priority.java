@@ -1,0 +1,13 @@
+package io.timecoin.node.finality.mempool;
+
+/** A payment's claim to space in the mempool, lowest first. */
+public enum Priority {
+    /** An input is unknown or not final yet, so it may never pay anything. */
+    WAITING,
+    /** It is valid, but does not pay for its size. */
+    CHEAP,
+    /** It is valid, and pays for its size. */
+    ORDINARY,
+    /** A quorum has approved it, so it is never evicted. */
+    FINAL
+}

@@ -1,0 +1,153 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.OutputLock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A payment that cannot become final stays locked on disk, and returns to the mempool only while somebody keeps sending it. */
+class DeadLocksTest extends ScriptedPayers {
+    private static final Duration EXPIRY = Duration.ofSeconds(601);
+
+    private final Transaction dead = ordinary();
+    private final Transaction rival = rivalOf(dead);
+
+    @BeforeEach
+    void lock() {
+        assertThat(approvedAfter(dead)).containsExactly(dead.txid());
+    }
+
+    @Test
+    void aStartLoadsALockUntilTheHeadIsTenMinutesPastIt() {
+        now = now.plus(Duration.ofDays(1));
+        setHeadSlot(NOW.plus(Duration.ofMinutes(10)));
+        restart();
+        assertThat(approved()).as("after an outage").containsExactly(dead.txid());
+
+        setHeadSlot(NOW.plus(EXPIRY));
+        restart();
+
+        assertThat(pending()).isEmpty();
+        assertThat(node.lockedTransactions()).containsExactly(dead);
+        assertThat(approvedAfter(rival)).isEmpty();
+        approveAtOthers(dead, 1);
+        assertThat(requested(tick(Duration.ofSeconds(2)))).isEmpty();
+    }
+
+    @Test
+    void aStartLoadsAFinalPaymentOfAnyAge() {
+        approveAtOthers(dead, 2);
+        setHeadSlot(NOW.plus(Duration.ofDays(1)));
+
+        restart();
+
+        assertThat(pending()).containsExactly(dead.txid());
+    }
+
+    @Test
+    void aStartLoadsWhatTheTakeoverHasJustReadmitted() {
+        tick(EXPIRY);
+        handOver(List.of());
+        setHeadSlot(now);
+
+        restart();
+
+        assertThat(approved()).containsExactly(dead.txid());
+    }
+
+    @Test
+    void neitherItNorItsRivalIsFetchedUntilAQuorumApproves() {
+        tick(EXPIRY);
+        approveAtOthers(dead, 1);
+        approveAtOthers(rival, 2);
+        assertThat(requested(tick(Duration.ofSeconds(2)))).containsExactly(rival.txid());
+
+        gossip(rival);
+        assertThat(pending()).isEmpty();
+        assertThat(requested(tick(Duration.ofSeconds(2)))).isEmpty();
+
+        approveAtOthers(rival, 3);
+        assertThat(requested(tick(Duration.ofSeconds(2)))).containsExactly(rival.txid());
+        gossip(rival);
+        assertThat(node.isCertified(rival.txid())).isTrue();
+    }
+
+    @Test
+    void fromAPeerItIsApprovedOnceAndLeavesWithoutARebroadcast() {
+        tick(EXPIRY);
+
+        gossip(dead);
+
+        assertThat(approved()).containsExactly(dead.txid());
+        assertThat(world.disk.lock(dead.spends().getFirst()))
+                .contains(new OutputLock(dead.txid(), NOW.getEpochSecond()));
+        assertThat(tick(Duration.ofSeconds(30))).allMatch(FinalityEffect.Arm.class::isInstance);
+        tick(Duration.ofSeconds(1));
+        assertThat(pending()).isEmpty();
+    }
+
+    @Test
+    void fromAClientItStaysAndIsRebroadcast() {
+        tick(EXPIRY);
+        gossip(dead);
+
+        accept(dead);
+
+        assertThat(relayed(tick(Duration.ofMinutes(1)))).containsExactly(dead.txid());
+    }
+
+    @Test
+    void aTakeoverThatFindsItsRivalKeepsBothOutOfTheMempool() {
+        handOver(List.of(rival));
+        assertThat(pending()).isEmpty();
+
+        gossip(dead);
+        gossip(rival);
+        assertThat(pending()).isEmpty();
+        restart();
+        assertThat(pending()).isEmpty();
+        assertThat(node.lockedTransactions()).containsExactlyInAnyOrder(dead, rival);
+    }
+
+    @Test
+    void largeContestedPaymentsAreAskedAboutAtABoundedRate() {
+        Utxo coin = world.newCoin(STAKE);
+        handOver(
+                List.of(
+                        world.padded(coin, STAKE / 2, 300_000),
+                        world.padded(coin, STAKE / 4, 300_000)));
+
+        List<Hash> asked =
+                IntStream.range(0, 10)
+                        .mapToObj(_ -> requested(tick(Duration.ofSeconds(2))))
+                        .flatMap(List::stream)
+                        .toList();
+
+        assertThat(asked).hasSize(3);
+        assertThat(Set.copyOf(asked)).hasSize(2);
+    }
+
+    @Test
+    void largeOnesDoNotDelayTheRebroadcastOfASmallPayment() {
+        List<Transaction> large = List.of(cheap(600_000), cheap(600_000));
+        large.forEach(this::gossip);
+        gossip(world.payment());
+
+        assertThat(relayed(tick(Duration.ofSeconds(4))))
+                .containsExactly(dead.txid(), large.getFirst().txid(), world.payment().txid());
+    }
+
+    private void setHeadSlot(Instant slot) {
+        world.nextSlot = slot.plus(world.blockInterval);
+    }
+}

@@ -1,0 +1,133 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FinalityEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** New payments wait when they make blocks late, and only then. */
+class LateBlockThrottleTest extends ScriptedPayers {
+    private static final Duration SLOW = Duration.ofSeconds(3);
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, 1001, 351, true",
+        "2, 1000, 351, false",
+        "600, 60001, 351, true",
+        "600, 60000, 351, false",
+        "2, 86400000, 350, false"
+    })
+    void itTakesALateBlockAndASlowPayment(
+            int intervalSeconds, long lateMillis, long paymentMillis, boolean isThrottled) {
+        world.blockInterval = Duration.ofSeconds(intervalSeconds);
+        world.nextSlot = now.plusMillis(paymentMillis - lateMillis);
+
+        finalizeIn(ordinary(), Duration.ofMillis(paymentMillis));
+
+        assertThat(acceptedOf(10)).isEqualTo(isThrottled ? 4 : 10);
+    }
+
+    @Test
+    void aCheapPaymentThatWasSlowSaysNothingAboutTheQueues() {
+        haltChain();
+
+        finalizeIn(cheap(20_000), SLOW);
+
+        assertThat(acceptedOf(10)).isEqualTo(10);
+    }
+
+    @Test
+    void clientsAndOtherPeersWaitButVotersDoNot() {
+        overload();
+        acceptedOf(4);
+        Transaction payment = ordinary();
+
+        assertThat(busy(payment)).contains(BusyCause.LATE_BLOCK);
+        take(new FinalityEvent.Gossiped(payment, true));
+        assertThat(pending()).doesNotContain(payment.txid());
+        gossip(payment);
+        assertThat(relayed(tick(Duration.ofSeconds(4)))).contains(payment.txid());
+    }
+
+    @Test
+    void theWindowDoublesOnceTheQueuesHaveDrainedAlthoughNoBlockComes() {
+        overload();
+        acceptedOf(4);
+
+        tick(Duration.ofSeconds(2));
+        assertThat(acceptedOf(20)).isZero();
+        tick(Duration.ofSeconds(2));
+        assertThat(acceptedOf(20)).isEqualTo(4);
+        tick(Duration.ofSeconds(2));
+        assertThat(acceptedOf(20)).isEqualTo(8);
+    }
+
+    @Test
+    void eachFinalPaymentWidensTheWindowWhileBlocksAreOnTime() {
+        overload();
+        finalizeIn(ordinary(), Duration.ZERO);
+        world.nextSlot = now.plusSeconds(1);
+
+        finalizeIn(ordinary(), Duration.ZERO);
+        finalizeIn(ordinary(), SLOW);
+
+        assertThat(acceptedOf(20)).isEqualTo(6);
+    }
+
+    @Test
+    void paymentsThatNeverBecomeFinalLeaveTheWindowAfterTenSeconds() {
+        overload();
+        acceptedOf(4);
+
+        now = now.plusSeconds(10);
+
+        assertThat(acceptedOf(20)).isEqualTo(4);
+    }
+
+    @Test
+    void overloadThinsRebroadcastsOutWithoutEndingThem() {
+        Transaction lost = ordinary();
+        accept(lost);
+        List<Integer> rounds = new ArrayList<>();
+
+        for (int round = 1; round <= 16; round++) {
+            overload();
+            if (relayed(tick(Duration.ofSeconds(2))).contains(lost.txid())) {
+                rounds.add(round);
+            }
+        }
+
+        assertThat(rounds).containsExactly(8, 16);
+    }
+
+    private void overload() {
+        haltChain();
+        finalizeIn(ordinary(), SLOW);
+    }
+
+    private void haltChain() {
+        world.nextSlot = now.minus(Duration.ofHours(1));
+    }
+
+    private void finalizeIn(Transaction payment, Duration time) {
+        gossip(payment);
+        now = now.plus(time);
+        approveAtOthers(payment, 3);
+    }
+
+    private int acceptedOf(int payments) {
+        return (int)
+                Stream.generate(this::ordinary)
+                        .limit(payments)
+                        .filter(payment -> refusal(payment).isEmpty())
+                        .count();
+    }
+}
