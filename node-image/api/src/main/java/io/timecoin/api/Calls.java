@@ -46,6 +46,14 @@ public final class Calls {
                 "getblockchaininfo", List.of(), json -> json.path("pruned").booleanValue());
     }
 
+    /** Whether blocks are so crowded that a payment may get BUSY unless it pays for its size. Never so before release 1.4.0. */
+    public static Call<Boolean> needsFeeBySize() {
+        return new Call<>(
+                "getmempoolinfo",
+                List.of(),
+                json -> json.path("sizefee").decimalValue().signum() > 0);
+    }
+
     /** The hash of the block at a height, even if the node has pruned that block. */
     public static Call<Hash> blockHash(long height) {
         return new Call<>("getblockhash", List.of(height), Results::hash);

@@ -22,6 +22,7 @@ public final class Account {
     private final WalletNode node;
     private final Pace pace;
     private final Consumer<String> progress;
+    private final Consumer<String> notices;
     private final Outbox outbox;
     private final Map<Address, OwnedKey> keys;
 
@@ -38,8 +39,19 @@ public final class Account {
     /** An order and the outcome of each of its transactions, in order. */
     public record Receipt(Order order, Map<Hash, SpendOutcome> outcomes) {}
 
-    /** @param progress receives progress messages during long operations */
+    /** @param progress receives progress messages during long operations, and notices */
     public Account(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress) {
+        this(file, node, pace, progress, progress);
+    }
+
+    /** @param notices receives what the user must read, such as why a fee is higher than usual */
+    public Account(
+            WalletFile file,
+            WalletNode node,
+            Pace pace,
+            Consumer<String> progress,
+            Consumer<String> notices) {
+        this.notices = notices;
         this.file = file;
         this.node = node;
         this.pace = pace;
@@ -144,9 +156,22 @@ public final class Account {
         if (!order.isOpen()) {
             return PaymentPlan.EMPTY;
         }
-        return order.sweep()
-                ? PaymentPlan.sweep(coins, order.recipients().getFirst().address())
-                : PaymentPlan.pay(coins, order.unpaid(), node.rules());
+        PaymentPlan cheapest =
+                order.sweep()
+                        ? PaymentPlan.sweep(coins, order.recipients().getFirst().address())
+                        : PaymentPlan.pay(coins, order.unpaid(), node.rules());
+        if (FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()) {
+            return cheapest;
+        }
+        PaymentPlan plan =
+                order.sweep()
+                        ? FeeBySize.sweep(cheapest)
+                        : FeeBySize.pay(coins, order.unpaid(), node.rules()).orElse(cheapest);
+        notices.accept(
+                FeeBySize.isPaid(plan)
+                        ? "blocks are crowded, so the fee follows the payment's size: 0.001 TIME per 1,000 bytes"
+                        : "blocks are crowded, and the coins are too small to pay for their size, so the payment may have to wait");
+        return plan;
     }
 
     /**

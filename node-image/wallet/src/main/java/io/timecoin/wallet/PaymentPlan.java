@@ -49,6 +49,13 @@ public record PaymentPlan(List<Draft> drafts) {
      */
     public static PaymentPlan pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
             throws WalletException {
+        return pay(coins, recipients, rules, 0);
+    }
+
+    /** @param extraFee added to the least fee of each transaction */
+    static PaymentPlan pay(
+            List<Coin> coins, List<Recipient> recipients, RuleSet rules, long extraFee)
+            throws WalletException {
         long available = CoinSelection.sum(coins);
         for (Recipient recipient : recipients) {
             CoinSelection.requirePayable(recipient.amount());
@@ -61,24 +68,29 @@ public record PaymentPlan(List<Draft> drafts) {
         List<Coin> left = CoinSelection.largestFirst(coins);
         while (true) {
             List<Coin> largest = left.subList(0, Math.min(left.size(), CoinSelection.MAX_INPUTS));
-            long owed = Recipient.total(List.copyOf(unpaid));
+            long owed = Recipient.total(List.copyOf(unpaid)) + extraFee;
             if (CoinSelection.sum(largest) - owed >= Fees.least(owed)) {
                 Payment last = CoinSelection.pay(left, owed, rules);
-                drafts.add(new Draft(last.coins(), List.copyOf(unpaid), last.change(), last.fee()));
+                drafts.add(
+                        new Draft(
+                                last.coins(),
+                                List.copyOf(unpaid),
+                                last.change(),
+                                last.fee() + extraFee));
                 return new PaymentPlan(drafts);
             }
             if (largest.size() == left.size()) {
                 throw CoinSelection.insufficient(coins, Recipient.total(recipients));
             }
-            drafts.add(spendAll(largest, unpaid));
+            drafts.add(spendAll(largest, unpaid, extraFee));
             left = left.subList(largest.size(), left.size());
         }
     }
 
     /** Spends all these coins on the first recipients in the queue. Neither a partial payment nor its rest is dust. */
-    private static Draft spendAll(List<Coin> coins, Deque<Recipient> unpaid)
+    private static Draft spendAll(List<Coin> coins, Deque<Recipient> unpaid, long extraFee)
             throws WalletException {
-        long room = CoinSelection.payAll(coins).amount();
+        long room = CoinSelection.payAll(coins).amount() - extraFee;
         List<Recipient> paid = new ArrayList<>();
         while (unpaid.getFirst().amount() <= room) {
             room -= unpaid.getFirst().amount();
@@ -90,6 +102,9 @@ public record PaymentPlan(List<Draft> drafts) {
             paid.add(new Recipient(next.address(), part));
             unpaid.removeFirst();
             unpaid.addFirst(new Recipient(next.address(), next.amount() - part));
+        }
+        if (paid.isEmpty()) {
+            throw CoinSelection.insufficient(coins, next.amount());
         }
         return new Draft(coins, paid, 0, CoinSelection.sum(coins) - Recipient.total(paid));
     }

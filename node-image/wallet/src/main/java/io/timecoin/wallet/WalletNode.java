@@ -54,6 +54,11 @@ public interface WalletNode {
     /** The rule set in force, which decides the fee. */
     RuleSet rules() throws NodeException, InterruptedException;
 
+    /** Whether blocks are so crowded that a transaction may be refused unless it pays for its size. */
+    default boolean needsFeeBySize() throws NodeException, InterruptedException {
+        return false;
+    }
+
     /** Submits or resubmits a transaction. Returns the rejection, or empty if the node accepts it. */
     Optional<Refusal> submit(Transaction transaction) throws NodeException, InterruptedException;
 

@@ -13,6 +13,7 @@ import io.timecoin.node.masternode.MasternodeTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +32,7 @@ class AccountTest {
     private static final Address SHOP = MemoryNode.stranger(1);
 
     private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
+    private final List<String> notices = new ArrayList<>();
     private final WalletFile file;
     private final Account account;
     private final Address own;
@@ -41,13 +44,81 @@ class AccountTest {
                         MemoryNode.newWallet(),
                         MemoryNode.PASSPHRASE,
                         MemoryNode.CHEAP);
-        account = new Account(file, node, node, _ -> {});
+        account = new Account(file, node, node, _ -> {}, notices::add);
         own = account.addresses().getFirst();
     }
 
     @AfterEach
     void close() throws IOException {
         file.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 0.195", "700, 6.5", "20, all", "700, all"})
+    void aLargePaymentPaysForItsSizeOnlyWhileBlocksAreCrowded(int coins, String amount)
+            throws Exception {
+        IntStream.range(0, coins).forEach(_ -> node.mint(own, TIME / 100));
+        Order order =
+                amount.equals("all")
+                        ? Order.sweep(Optional.empty(), SHOP)
+                        : Order.pay(
+                                Optional.empty(),
+                                List.of(
+                                        new Recipient(
+                                                SHOP,
+                                                Math.round(Double.parseDouble(amount) * TIME))));
+        long quietFee = account.quote(order).plan().fee();
+        assertThat(notices).isEmpty();
+
+        node.crowdBlocks();
+        Account.Quote quote = account.quote(order);
+
+        assertThat(account.send(quote, TIMEOUT).outcomes().values())
+                .containsOnly(new SpendOutcome.Final());
+        assertThat(node.received(SHOP))
+                .isEqualTo(
+                        order.sweep()
+                                ? coins * TIME / 100 - quote.plan().fee()
+                                : order.recipients().getFirst().amount());
+        assertThat(quote.plan().fee())
+                .isGreaterThan(quietFee)
+                .isLessThan(2 * Fees.forSize(144L * coins));
+        assertThat(notices)
+                .singleElement()
+                .asString()
+                .contains("the fee follows the payment's size");
+    }
+
+    @Test
+    void aSmallPaymentCostsTheSameWhileBlocksAreCrowded() throws Exception {
+        IntStream.range(0, 5).forEach(_ -> node.mint(own, TIME / 100));
+        node.crowdBlocks();
+
+        Account.Quote quote =
+                account.quote(
+                        Order.pay(Optional.empty(), List.of(new Recipient(SHOP, TIME / 100 * 4))));
+
+        assertThat(quote.plan().coins()).hasSize(5);
+        assertThat(quote.plan().fee()).isEqualTo(Fees.MINIMUM);
+        assertThat(notices).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void coinsThatCannotPayForTheirSizeKeepTheLeastFeeAndWait(boolean sweeps) throws Exception {
+        IntStream.range(0, 100).forEach(_ -> node.mint(own, 20_000));
+        node.crowdBlocks();
+
+        Account.Quote quote =
+                account.quote(
+                        sweeps
+                                ? Order.sweep(Optional.empty(), SHOP)
+                                : Order.pay(
+                                        Optional.empty(),
+                                        List.of(new Recipient(SHOP, TIME / 100))));
+
+        assertThat(quote.plan().fee()).isEqualTo(Fees.MINIMUM);
+        assertThat(notices).singleElement().asString().contains("may have to wait");
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.timecoin.wallet;
 
 import io.timecoin.node.certificate.commit.Refusal;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.OutputOwner;
@@ -74,6 +76,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     private final Map<Address, Long> received = new HashMap<>();
     private Supplier<Fault> faults = () -> Fault.NONE;
     private boolean quorum = true;
+    private boolean isCrowded;
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
     private int minted;
     private int built;
@@ -98,6 +101,16 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     /** Without a quorum, transactions are accepted and stay pending. */
     void quorum(boolean present) {
         quorum = present;
+    }
+
+    /** From now on, a transaction that does not pay for its size is refused. */
+    void crowdBlocks() {
+        isCrowded = true;
+    }
+
+    @Override
+    public boolean needsFeeBySize() {
+        return isCrowded;
     }
 
     Coin mint(Address owner, long value) {
@@ -204,6 +217,12 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         if (rules.check(transaction, input -> Optional.ofNullable(unspent.get(input)))
                 instanceof TransactionVerdict.Invalid invalid) {
             return Optional.of(new Refusal(Refusal.Kind.INVALID, invalid.sentence()));
+        }
+        long fee =
+                transaction.spends().stream().map(unspent::get).mapToLong(Utxo::value).sum()
+                        - transaction.outputs().stream().mapToLong(TxOutput::value).sum();
+        if (isCrowded && fee < Fees.forSize(Bincode.size(transaction))) {
+            return Optional.of(new Refusal(Refusal.Kind.TEMPORARY, "no space is left"));
         }
         mempool.put(transaction.txid(), transaction);
         transaction

@@ -113,7 +113,8 @@ public record OnlineWallet(
 
     /** Derives every key, so a command calls this once. */
     public Account account() {
-        return new Account(file, node, Pace.of(context.clock()), progress);
+        return new Account(
+                file, node, Pace.of(context.clock()), progress, context.terminal()::printErr);
     }
 
     public Outbox outbox() {

@@ -124,6 +124,11 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     @Override
+    public boolean needsFeeBySize() throws NodeException, InterruptedException {
+        return findIfServed(Calls.needsFeeBySize()).orElse(false);
+    }
+
+    @Override
     public Optional<Refusal> submit(Transaction transaction)
             throws NodeException, InterruptedException {
         try {
