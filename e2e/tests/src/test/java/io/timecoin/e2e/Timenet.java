@@ -2,8 +2,10 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.api.NodeAccess;
 import io.timecoin.bench.wan.NetworkNamespace;
 import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
@@ -86,6 +88,12 @@ public final class Timenet implements Reportable {
     /** The first {@code count} masternodes. */
     List<Node> nodes(int count) {
         return IntStream.range(0, count).mapToObj(slot -> new Node(rpc(slot))).toList();
+    }
+
+    /** The address and cookie of each masternode. */
+    List<NodeAccess> access() {
+        return new NetworkFolder(stateFolder())
+                .nodes().stream().map(node -> node.access(new PortBlock(portBase()))).toList();
     }
 
     /** The option that gives a new network this test's ports. */

@@ -28,6 +28,8 @@ public enum Situation {
     /** Nodes get different payments that share some of their inputs. */
     OVERLAPPING_RIVALS,
     LATE_RIVAL,
+    /** Ordinary payments become final in time after every move of a hostile payer. */
+    PAYMENTS_UNDER_ATTACK,
     /** A voter stops because the others have granted it. */
     GRACEFUL_STOP,
     RESYNC,

@@ -28,6 +28,8 @@ public enum Feature {
     DOUBLE_SPENDS(30),
     /** See {@code RivalPayer}. */
     RIVALS(75),
+    /** See {@code HostilePayer}. */
+    HOSTILE_PAYER(20),
     /** A voter lies crudely. */
     LIAR(25),
     /** That voter does everything nearly right. */

@@ -1,14 +1,17 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.HonestOwner;
+import io.timecoin.simulator.actor.HostilePayer;
 import io.timecoin.simulator.actor.RivalPayer;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.Treasury;
+import io.timecoin.simulator.actor.Victim;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.forgery.Forger;
 import io.timecoin.simulator.generator.FaultInjector;
@@ -47,6 +50,10 @@ final class GeneratedScenario {
     /** Features that take long, and happen once in a run. */
     private static final Set<Feature> ONCE = Set.of(Feature.RECOVERY, Feature.QUIET_STRETCHES);
 
+    /** Sizes of a hostile payer's payments. The largest make a run ten times as long, so only the smallest networks get them. */
+    private static final List<Integer> HOSTILE_BYTES =
+            List.of(20_000, 20_000, 20_000, TransactionRules.MAX_BYTES);
+
     private static final int MAX_BURST = 30;
     private static final int ACTIONS = 40;
     private static final int LONGEST_PAUSE_MILLIS = 2_500;
@@ -67,6 +74,7 @@ final class GeneratedScenario {
     private final Spender spender;
     private final Treasury treasury;
     private final RivalPayer payer;
+    private final HostilePayer hostile;
     private final FaultInjector faults;
     private final Owners owners;
     private final TimeLapse time;
@@ -81,6 +89,9 @@ final class GeneratedScenario {
         coins.addAll(Spender.allocations(any(EXTRA_COINS)));
         coins.addAll(Treasury.allocations());
         coins.addAll(RivalPayer.allocations());
+        if (has(Feature.HOSTILE_PAYER)) {
+            coins.addAll(HostilePayer.allocations());
+        }
         int interval = any(has(Feature.QUIET_STRETCHES) ? LONG_INTERVAL_SECONDS : INTERVAL_SECONDS);
         this.network =
                 simulation.network(
@@ -89,6 +100,16 @@ final class GeneratedScenario {
                 new Spender(network, random, has(Feature.DOUBLE_SPENDS) && random.nextBoolean());
         this.treasury = new Treasury(network);
         this.payer = new RivalPayer(simulation, network, random, spender);
+        this.hostile =
+                new HostilePayer(
+                        simulation,
+                        network,
+                        random,
+                        spender,
+                        new Victim(network, spender),
+                        network.nodes().size() == SIZES.getFirst()
+                                ? any(HOSTILE_BYTES)
+                                : HOSTILE_BYTES.getFirst());
         this.faults = new FaultInjector(network, random);
         this.owners = new Owners(simulation, network, random, faults);
         this.time = new TimeLapse(simulation, network, random);
@@ -185,6 +206,7 @@ final class GeneratedScenario {
             case BURSTS -> spender.burst(random.nextInt(MAX_BURST));
             case DOUBLE_SPENDS -> doubleSpend();
             case RIVALS -> payer.sendLateRivals();
+            case HOSTILE_PAYER -> hostile.move();
             case GRACEFUL_STOPS -> owners.stopGracefully(node);
             case REPAIRS -> owners.repair(node);
             case REWIND -> owners.rewind();
@@ -231,6 +253,9 @@ final class GeneratedScenario {
                 () -> network.reached(next),
                 "blocks resume");
         owner.pay();
+        if (has(Feature.HOSTILE_PAYER)) {
+            hostile.attack();
+        }
         // Enough fast clocks decide blocks early, and no further block is due until time catches
         // up.
         network.await(

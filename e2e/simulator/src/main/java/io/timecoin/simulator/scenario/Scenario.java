@@ -97,6 +97,9 @@ public enum Scenario {
     WORK_GROWS_WITH_THE_VOTERS(OverloadScenarios::workGrowsWithTheVoters),
     FALSE_LOCK_REPORTS(OverloadScenarios::falseLockReports),
     REPORT_FLOOD(OverloadScenarios::reportFlood),
+    HOSTILE_PAYER(HostilePayerScenarios::everyMove),
+    DEAD_LOCKS_ON_DISK(HostilePayerScenarios::deadLocksOnDisk),
+    SLOW_VOTERS_UNDER_LOAD(HostilePayerScenarios::slowVotersUnderLoad),
     GENERATED(GeneratedScenario::run);
 
     private final Consumer<Simulation> script;
@@ -116,6 +119,7 @@ public enum Scenario {
                 || this == ROLLOUT_OF_HUNDRED
                 || this == FULL_BLOCK
                 || this == REPORT_FLOOD
+                || this == DEAD_LOCKS_ON_DISK
                 || this == RETURN_AFTER_TEN_THOUSAND_BLOCKS;
     }
 

@@ -45,6 +45,13 @@ class GeneratedScenarioTest {
                             Scenario.GENERATED,
                             "completes the lock handover"),
                     new Defect(
+                            "cheap payments take all of the blocks' space",
+                            "node.finality.admission.LeftoverSpace",
+                            "fitsNextBlock",
+                            new Defect.Returns(true),
+                            Scenario.HOSTILE_PAYER,
+                            "an ordinary payment is final"),
+                    new Defect(
                             "locks are ignored",
                             "node.finality.approval.Approvals",
                             "mayLock",

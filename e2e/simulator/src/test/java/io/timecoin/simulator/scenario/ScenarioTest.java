@@ -40,6 +40,8 @@ class ScenarioTest {
                     Scenario.ROLLOUT,
                     Scenario.STOPPAGE_IS_REPORTED,
                     Scenario.SLOWDOWN_ENDS,
+                    Scenario.HOSTILE_PAYER,
+                    Scenario.SLOW_VOTERS_UNDER_LOAD,
                     Scenario.CROWDED_START,
                     Scenario.WORK_GROWS_WITH_THE_VOTERS);
 

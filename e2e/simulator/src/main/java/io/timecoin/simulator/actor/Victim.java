@@ -1,0 +1,62 @@
+package io.timecoin.simulator.actor;
+
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.simulator.network.VirtualNetwork;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** Simulates an ordinary wallet, whose payments must become final in time whatever other payers do. */
+public final class Victim {
+    /** Allows for a lock handover and a rebroadcast. Blocked payments wait for a block or an expiry, which takes minutes. */
+    private static final Duration FINAL_WITHIN = Duration.ofSeconds(8);
+
+    private static final String NAME = "victim";
+    private static final int COINS = 10;
+    private static final long COIN = 1_100_000_000;
+
+    private final VirtualNetwork network;
+    private final Spender spender;
+    private final StubWallet wallet;
+    private final Deque<Utxo> coins;
+
+    public Victim(VirtualNetwork network, Spender spender) {
+        this.network = network;
+        this.spender = spender;
+        this.wallet = new StubWallet(network, NAME);
+        this.coins = new ArrayDeque<>(wallet.genesisCoins(COIN));
+    }
+
+    static List<Genesis.Allocation> allocations() {
+        return StubWallet.allocations(NAME, COINS, COIN);
+    }
+
+    OutPoint nextCoin() {
+        return coins.element().outpoint();
+    }
+
+    /**
+     * Spends the next coin, with retries, and requires that the payment becomes final in time.
+     *
+     * @param when ends the sentence of a violation
+     */
+    public void pay(String when) {
+        Transaction payment =
+                wallet.sign(
+                        List.of(new TxInput(coins.remove().outpoint(), Bytes.EMPTY, 0)),
+                        List.of(new TxOutput(COIN - Fees.least(COIN), wallet.script())));
+        spender.resubmitUntil(payment, () -> spender.isFinal(payment));
+        network.await(
+                FINAL_WITHIN,
+                () -> spender.isFinal(payment),
+                "an ordinary payment is final " + when);
+    }
+}
