@@ -19,20 +19,38 @@ class LateBlockThrottleTest extends ScriptedPayers {
 
     @ParameterizedTest
     @CsvSource({
-        "2, 1001, 351, true",
-        "2, 1000, 351, false",
-        "600, 60001, 351, true",
-        "600, 60000, 351, false",
-        "2, 86400000, 350, false"
+        "2, 500, 351, 10, 10",
+        "2, 501, 351, 0, 10",
+        "2, 1000, 351, 0, 10",
+        "2, 1001, 351, 0, 4",
+        "600, 60000, 351, 10, 10",
+        "600, 60001, 351, 0, 10",
+        "600, 120001, 351, 0, 4",
+        "2, 86400000, 350, 10, 10"
     })
-    void itTakesALateBlockAndASlowPayment(
-            int intervalSeconds, long lateMillis, long paymentMillis, boolean isThrottled) {
+    void aSlowPaymentPausesNewOnesIfABlockIsLateAndClosesTheWindowIfItIsTwiceAsLate(
+            int intervalSeconds,
+            long lateMillis,
+            long paymentMillis,
+            int acceptedAtOnce,
+            int acceptedOnceDrained) {
         world.blockInterval = Duration.ofSeconds(intervalSeconds);
         world.nextSlot = now.plusMillis(paymentMillis - lateMillis);
 
         finalizeIn(ordinary(), Duration.ofMillis(paymentMillis));
 
-        assertThat(acceptedOf(10)).isEqualTo(isThrottled ? 4 : 10);
+        assertThat(acceptedOf(10)).isEqualTo(acceptedAtOnce);
+        now = now.plusMillis(paymentMillis);
+        assertThat(acceptedOf(10)).isEqualTo(acceptedOnceDrained);
+    }
+
+    @Test
+    void theBlockEndsThePause() {
+        overload();
+
+        world.nextSlot = now.plusSeconds(1);
+
+        assertThat(acceptedOf(10)).isEqualTo(4);
     }
 
     @Test
@@ -47,7 +65,6 @@ class LateBlockThrottleTest extends ScriptedPayers {
     @Test
     void clientsAndOtherPeersWaitButVotersDoNot() {
         overload();
-        acceptedOf(4);
         Transaction payment = ordinary();
 
         assertThat(busy(payment)).contains(BusyCause.LATE_BLOCK);
@@ -60,12 +77,11 @@ class LateBlockThrottleTest extends ScriptedPayers {
     @Test
     void theWindowDoublesOnceTheQueuesHaveDrainedAlthoughNoBlockComes() {
         overload();
-        acceptedOf(4);
 
         tick(Duration.ofSeconds(2));
         assertThat(acceptedOf(20)).isZero();
         tick(Duration.ofSeconds(2));
-        assertThat(acceptedOf(20)).isEqualTo(4);
+        assertThat(acceptedOf(20)).isEqualTo(8);
         tick(Duration.ofSeconds(2));
         assertThat(acceptedOf(20)).isEqualTo(8);
     }
@@ -85,7 +101,8 @@ class LateBlockThrottleTest extends ScriptedPayers {
     @Test
     void paymentsThatNeverBecomeFinalLeaveTheWindowAfterTenSeconds() {
         overload();
-        acceptedOf(4);
+        now = now.plus(SLOW);
+        assertThat(acceptedOf(20)).isEqualTo(4);
 
         now = now.plusSeconds(10);
 

@@ -13,10 +13,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Puts blocks before new payments, by a congestion window on the ordinary payments that are in flight in the whole network.
+ * Puts blocks before new payments. Votes queue behind payments, so slow payments while a block is late mean overload. Either alone does not:
+ * a chain that is halted or catching up still finalizes payments quickly, and a payment with a rival never becomes final.
  *
- * <p>Votes queue behind payments, so a slow payment while a block is late means overload, and closes the window. Either alone does not: a
- * chain that is halted or catching up still finalizes payments quickly, and a payment with a rival never becomes final.
+ * <p>Overload pauses new payments until the block comes or the queues have drained. If the block is twice as late, it also closes a congestion
+ * window on the payments in flight in the whole network, so that the next burst is smaller.
  */
 public final class LateBlockThrottle {
     /** A vote queues about as long as a payment at each of a block's three steps. */
@@ -25,8 +26,8 @@ public final class LateBlockThrottle {
     /** A block is late after the interval divided by this, but not before {@link #MIN_LATENESS}. */
     private static final int LATE_DIVISOR = 10;
 
-    /** Half of the shortest interval, and more than three message delays across the world. */
-    private static final Duration MIN_LATENESS = Duration.ofSeconds(1);
+    /** Leaves most of the shortest interval, 2 s, to drain the queues and decide the block. */
+    private static final Duration MIN_LATENESS = Duration.ofMillis(500);
 
     /** Enough payments to learn how fast they become final. */
     private static final int MIN_WINDOW = 4;
@@ -40,9 +41,11 @@ public final class LateBlockThrottle {
     private final FinalityChain chain;
     private final Mempool mempool;
     private final Step<FinalityEffect> step;
-    private long overloadedTicks;
     private int window = Mempool.MAX_TRANSACTIONS;
-    private Instant overloadedAt = Instant.MIN;
+    private long overloadedTicks;
+    private Instant slowAt = Instant.MIN;
+
+    /** The queues drain in about as long as the last slow payment took. */
     private Duration drainTime = Duration.ZERO;
 
     LateBlockThrottle(FinalityChain chain, Mempool mempool, Step<FinalityEffect> step) {
@@ -52,19 +55,14 @@ public final class LateBlockThrottle {
     }
 
     /** Whether a new payment must wait. */
-    public boolean isWindowFull() {
-        return window < Mempool.MAX_TRANSACTIONS
-                && mempool.hasOrdinarySince(window, step.now().minus(IN_FLIGHT_TIMEOUT));
+    public boolean holdsBackPayments() {
+        return isOverloaded()
+                || mempool.hasOrdinarySince(window, step.now().minus(IN_FLIGHT_TIMEOUT));
     }
 
     /** Whether this {@link #tick} may add rebroadcasts to the queues. */
     public boolean allowsRebroadcast() {
         return overloadedTicks % TICKS_PER_REBROADCAST == 0;
-    }
-
-    /** Whether queues are still draining, which takes about as long as the last slow payment did. */
-    private boolean isOverloaded() {
-        return Cooldown.isRunning(overloadedAt, drainTime, step.now());
     }
 
     /** Called periodically, so that the window also opens while no payment becomes final. */
@@ -80,23 +78,32 @@ public final class LateBlockThrottle {
     /** Measures a payment that is becoming final. Those of other priorities wait for more than the queues. */
     void certifying(PendingTransaction pending) {
         Duration took = Duration.between(pending.validSince(), step.now());
-        if (!isBlockLate()) {
-            widen(1);
-        } else if (took.compareTo(SLOW_PAYMENT) > 0 && pending.priority() == Priority.ORDINARY) {
-            window = MIN_WINDOW;
-            overloadedAt = step.now();
+        if (took.compareTo(SLOW_PAYMENT) > 0 && pending.priority() == Priority.ORDINARY) {
+            slowAt = step.now();
             drainTime = Collections.min(List.of(took, IN_FLIGHT_TIMEOUT));
+            if (isOverdueBy(lateness().multipliedBy(2))) {
+                window = MIN_WINDOW;
+            }
         }
+        if (window < Mempool.MAX_TRANSACTIONS && !isOverdueBy(lateness())) {
+            widen(1);
+        }
+    }
+
+    private boolean isOverloaded() {
+        return Cooldown.isRunning(slowAt, drainTime, step.now()) && isOverdueBy(lateness());
     }
 
     private void widen(int payments) {
         window = Math.min(window + payments, Mempool.MAX_TRANSACTIONS);
     }
 
-    private boolean isBlockLate() {
-        Duration allowed =
-                Collections.max(
-                        List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
-        return step.now().isAfter(chain.nextSlot().plus(allowed));
+    private Duration lateness() {
+        return Collections.max(
+                List.of(chain.blockInterval().dividedBy(LATE_DIVISOR), MIN_LATENESS));
+    }
+
+    private boolean isOverdueBy(Duration delay) {
+        return step.now().isAfter(chain.nextSlot().plus(delay));
     }
 }

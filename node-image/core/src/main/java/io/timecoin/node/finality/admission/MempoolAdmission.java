@@ -113,7 +113,7 @@ public final class MempoolAdmission {
     }
 
     private Optional<Refused> checkLateBlock() {
-        return busyIf(policies.throttle().isWindowFull(), BusyCause.LATE_BLOCK);
+        return busyIf(policies.throttle().holdsBackPayments(), BusyCause.LATE_BLOCK);
     }
 
     private Optional<Refused> checkForm(Candidate candidate) {
