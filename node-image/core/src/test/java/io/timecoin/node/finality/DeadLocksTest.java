@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
@@ -14,6 +15,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A payment that cannot become final stays locked on disk, and returns to the mempool only while somebody keeps sending it. */
 class DeadLocksTest extends ScriptedPayers {
@@ -104,6 +107,47 @@ class DeadLocksTest extends ScriptedPayers {
         accept(dead);
 
         assertThat(relayed(tick(Duration.ofMinutes(1)))).containsExactly(dead.txid());
+    }
+
+    @Test
+    void fromAClientItIsLockedAnewSoThatAStartLoadsIt() {
+        tick(EXPIRY);
+        setHeadSlot(now);
+        assertThat(approvedAfter(dead)).containsExactly(dead.txid());
+
+        restart();
+
+        assertThat(pending()).containsExactly(dead.txid());
+    }
+
+    @Test
+    void aChildThatExpiredWithItIsLockedWhenAPeerBringsItBack() {
+        Transaction child = world.paymentAfter(dead);
+        gossip(child);
+        tick(EXPIRY);
+        assertThat(pending()).isEmpty();
+        gossip(dead);
+        approveAtOthers(dead, 3);
+
+        gossip(child);
+
+        assertThat(approved()).contains(child.txid());
+        assertThat(world.disk.lock(child.spends().getFirst()).map(OutputLock::txid))
+                .contains(child.txid());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aStartLeavesOutAPaymentThatHasLostOneOfItsLocks(int lost) {
+        List<OutPoint> coins =
+                List.of(world.newCoin(STAKE).outpoint(), world.newCoin(STAKE).outpoint());
+        Transaction both = world.signed(coins, 1, STAKE);
+        assertThat(approvedAfter(both)).contains(both.txid());
+        handOver(List.of(world.signed(List.of(coins.get(lost)), 1, STAKE / 2)));
+
+        restart();
+
+        assertThat(pending()).containsExactly(dead.txid());
     }
 
     @Test
