@@ -7,7 +7,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public sealed interface RollbackDecision {
      * The writes that roll back. The annotation must not be written after the image, or the new spec supersedes the rollout.
      *
      * @param image the image that runs afterwards
-     * @param abort the value for {@link Aborts#ANNOTATION}, if a rollout is to be aborted
+     * @param abort the value for {@link AbortAnnotation#ANNOTATION}, if a rollout is to be aborted
      */
     record Accepted(String image, Optional<String> abort, SpecEffect spec)
             implements RollbackDecision {
@@ -93,9 +93,9 @@ public sealed interface RollbackDecision {
             TimeNetworkStatus status) {
         Optional<String> abort =
                 unresolved
-                        .filter(Aborts::isAbortable)
+                        .filter(AbortAnnotation::isAbortable)
                         .filter(rollout -> !rollout.revision().equals(stable.revision()))
-                        .map(Aborts::valueFor);
+                        .map(AbortAnnotation::valueFor);
         if (abort.isEmpty() && effect == SpecEffect.KEEPS_CHANGE) {
             return new Refused(
                     "there is no rollout to abort, and the spec still holds a change of more than its image:"
@@ -104,7 +104,7 @@ public sealed interface RollbackDecision {
         }
         return unlessRefused(
                 abort.isPresent()
-                        ? Aborts.refusal(status)
+                        ? AbortAnnotation.refusal(status)
                         : KnownRules.refusal(status, stable.image()),
                 new Accepted(stable.image(), abort, effect));
     }

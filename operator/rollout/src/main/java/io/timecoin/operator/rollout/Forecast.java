@@ -17,13 +17,13 @@ import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
-import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
+import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
-import io.timecoin.operator.rollout.reconcile.Removals;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -158,13 +158,13 @@ public final class Forecast {
 
     /** Replacements join ahead of the waves, on the stable revision, and so are restarted if their pool changes. */
     private Stream<Masternode> restartedReplacements() {
-        RevisionFields stable = context.stableFields();
-        if (RemovalOrder.droppedVoters(context).isEmpty()
+        RevisionFields stable = context.history().stableFields();
+        if (RemovalPrecedence.droppedVoters(context).isEmpty()
                 || !(context.active().isPresent() || context.isRolloutDue())) {
             return Stream.empty();
         }
         RevisionFields desired = RevisionFields.of(context.input().spec());
-        return Removals.replacements(context.input()).stream()
+        return DroppedMasternodes.replacements(context.input()).stream()
                 .filter(one -> stable.hasPool(one.pool()))
                 .filter(one ->
                         !stable.templateOf(one.pool()).equals(desired.templateOf(one.pool())));
@@ -190,7 +190,7 @@ public final class Forecast {
 
     /** Only the first wave accounts for masternodes that are down; later waves assume that all are back. */
     private List<ChangePlan.Wave> waves() {
-        boolean removesFirst = !RemovalOrder.droppedVoters(context).isEmpty();
+        boolean removesFirst = !RemovalPrecedence.droppedVoters(context).isEmpty();
         Quorum quorum =
                 removesFirst && !scaling.isEmpty()
                         ? scaling.getLast().after().quorum()
@@ -248,7 +248,7 @@ public final class Forecast {
 
     /** Returns the mean wave duration of the last completed rollout, including a share of its final gate. */
     private Optional<Duration> lastWaveDuration() {
-        return context.history().stream()
+        return context.history().records().stream()
                 .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE && ended.waves() > 0)
                 .findFirst()
                 .flatMap(ended ->
@@ -302,7 +302,7 @@ public final class Forecast {
                     .map("the waves wait for rollout.window, which opens "::concat)
                     .ifPresent(held::add);
         }
-        if (context.failedRevision().filter(context.input().desired().id()::equals).isPresent()) {
+        if (context.history().hasFailed(context.input().desired().id())) {
             held.add(
                     "%s failed on this network and is not retried: change the spec, or set rollout.restartAt"
                             .formatted(
@@ -320,7 +320,7 @@ public final class Forecast {
         boolean mayLeave = left.leaving().stream().anyMatch(one -> refusal(one, false).isEmpty());
         if (mayLeave) {
             held.add(
-                    Departures.refusal(context.input())
+                    DeregistrationChecks.refusal(context.input())
                             .or(end::confirmationRequest)
                             .orElse(
                                     "a network never has fewer than three masternodes: "

@@ -31,8 +31,7 @@ final class HaltedUpgrade {
 
     /** Returns the transition that overrides the gates; empty if they decide as usual. */
     static Optional<Transition> evaluate(ReconcileContext context) {
-        if (context.isRollback()
-                || context.stable().isEmpty()
+        if (context.stable().isEmpty()
                 || context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
                 || !runsEverywhere(context)) {
             return Optional.empty();

@@ -3,7 +3,6 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.PreflightResult;
@@ -11,6 +10,7 @@ import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -32,28 +32,26 @@ public final class Preflight {
 
     /** Returns the preflight whose checks the platform must run, on the revision of {@code status.rollout}. */
     public static Optional<PreflightStatus> running(TimeNetworkStatus stored) {
-        return Optional.ofNullable(stored.rollout())
-                .filter(rollout -> rollout.step() == RolloutStep.UPGRADING)
-                .map(RolloutStatus::preflight)
-                .filter(preflight -> preflight.step() == PreflightStep.RUNNING);
+        RolloutStatus rollout = stored.rollout();
+        return rollout != null
+                        && RolloutPhase.of(rollout)
+                                instanceof RolloutPhase.Preflight(PreflightStatus checks)
+                ? Optional.of(checks)
+                : Optional.empty();
     }
 
     /** Starts or continues the preflight. Empty once the waves may begin. */
     static Optional<Transition> evaluate(ReconcileContext context) {
-        PreflightStatus known = context.current().preflight();
-        if (known == null) {
-            return start(context);
+        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus running)) {
+            return evaluateResults(context, running);
         }
-        return known.step() == PreflightStep.RUNNING
-                ? evaluateResults(context, known)
-                : Optional.empty();
+        return context.current().preflight() == null ? start(context) : Optional.empty();
     }
 
     /** Ends a running preflight without a verdict. */
     static void skip(ReconcileContext context, String reason) {
-        PreflightStatus known = context.current().preflight();
-        if (known != null && known.step() == PreflightStep.RUNNING) {
-            end(context, known, PreflightStep.SKIPPED, reason);
+        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus running)) {
+            end(context, running, PreflightStep.SKIPPED, reason);
             context.emit(
                     EventReason.PREFLIGHT_SKIPPED,
                     "the rollout continues without a preflight: " + reason);
@@ -62,8 +60,7 @@ public final class Preflight {
 
     /** Forgets a running preflight, so that its checks end, and start again when the rollout continues. */
     static void cancel(ReconcileContext context) {
-        PreflightStatus known = context.current().preflight();
-        if (known != null && known.step() == PreflightStep.RUNNING) {
+        if (context.phase() instanceof RolloutPhase.Preflight) {
             context.change(next -> next.preflight(null));
         }
     }

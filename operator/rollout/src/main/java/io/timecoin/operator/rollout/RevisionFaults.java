@@ -4,9 +4,9 @@ import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.plan.RolloutScope;
+import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.Replacements;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.MessageText;
@@ -47,7 +47,7 @@ final class RevisionFaults {
     /** A joining masternode is in no wave, and its sync has no deadline; but it must start and connect. */
     private static Optional<Obstacle> failedReplacement(ReconcileContext context) {
         Duration deadline = context.input().spec().rollout().progressDeadline().duration();
-        return Replacements.onChange(context).stream()
+        return JoinerRevisions.onChange(context).stream()
                 .filter(one -> one.runs(context.target().id()))
                 .flatMap(one ->
                         crashLoop(one)

@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.status.StatusBuilder;
 import java.time.Duration;
@@ -19,21 +20,12 @@ import java.util.Optional;
 /**
  * Runs the rollout state machine: derives the next step from the spec, the observed network and the stored status.
  *
- * <table>
- * <caption>States (the step in the status) and their transitions</caption>
- * <tr><td>none<td>the spec changes: upgrading
- * <tr><td>upgrading<td>no wave is left: final gate; the {@link Preflight} or a gate fails, or the quorum is lost: rolling back, paused or failed
- * <tr><td>final gate<td>all gates pass: complete; a masternode lost the revision: upgrading; failure: as for upgrading
- * <tr><td>rolling back<td>no wave is left: final gate of the rollback; a gate fails: failed
- * <tr><td>final gate of the rollback<td>all gates pass: rolled back; failure: failed
- * <tr><td>failed<td>all gates pass later: complete or rolled back ({@link LateCompletion})
- * <tr><td>upgrading a halted chain<td>a quorum returns: the gates decide; a recovery: complete ({@link HaltedUpgrade})
- * <tr><td>any but complete and rolled back<td>an {@link Abort}: rolling back
- * <tr><td>any of these<td>the spec changes again: upgrading, from the running revisions
- * </table>
+ * <p>{@link RolloutPhase} names the states. {@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and
+ * {@link FinalGate} the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends either.
+ * A halted chain overrides the gates ({@link HaltedUpgrade}), and a failed rollout may still pass them ({@link LateCompletion}).
  *
  * <p>A rollout is suspended ({@link PausedRollout}) under {@code rollout.paused} and during {@link Hibernation}.
- * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link RemovalOrder}).
+ * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link RemovalPrecedence}).
  *
  * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
  * live, no voter that the quorum needs is restarted; after a crash between any two steps, another process continues
@@ -89,7 +81,7 @@ public final class Rollout {
         if (context.active().isPresent()) {
             context.change(next -> next.missedSlots(missedSlots(context)));
         }
-        Abort.handle(context);
+        AbortHandler.handle(context);
         if (context.isPaused()) {
             return PausedRollout.hold(context);
         }
@@ -134,15 +126,15 @@ public final class Rollout {
     }
 
     private static Transition evaluate(ReconcileContext context) {
-        return switch (context.current().step()) {
-            case UPGRADING, ROLLING_BACK ->
-                    context.current().strategy() == null
-                            ? RolloutStart.decideStrategy(context)
-                            : HaltedUpgrade.evaluate(context)
-                                    .orElseGet(() -> Waves.evaluate(context));
-            case FINAL_GATE, FINAL_GATE_OF_ROLLBACK ->
+        return switch (context.phase()) {
+            case RolloutPhase.BeforeWaves _ -> RolloutStart.decideStrategy(context);
+            case RolloutPhase.Wave _, RolloutPhase.Hold _ ->
+                    HaltedUpgrade.evaluate(context).orElseGet(() -> Waves.evaluate(context));
+            case RolloutPhase.FinalGate _ ->
                     HaltedUpgrade.evaluate(context).orElseGet(() -> FinalGate.evaluate(context));
-            case PAUSED, COMPLETE, ROLLED_BACK, FAILED -> new Transition.Wait();
+            case RolloutPhase.RollbackWave _ -> Waves.evaluate(context);
+            case RolloutPhase.RollbackFinalGate _ -> FinalGate.evaluate(context);
+            case RolloutPhase.Ended _ -> new Transition.Wait();
         };
     }
 

@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RevisionHistory;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -28,7 +29,9 @@ final class RolloutEnd {
         RolloutStatus rollout = context.current();
         context.change(next -> next.failure(null).failedMasternodes(List.of()));
         end(context, RolloutStep.COMPLETE, RolloutOutcome.COMPLETE);
-        context.stable(Revision.of(rollout.revision(), rollout.image()));
+        context.changeHistory(history ->
+                history.withStable(
+                        Revision.of(rollout.revision(), rollout.image()), context.input()));
         context.emit(
                 EventReason.ROLLOUT_COMPLETE,
                 "%s runs on %s after %s in %s; %s missed"
@@ -73,8 +76,8 @@ final class RolloutEnd {
     /** Runs between rollouts: finalizes a just completed one, and clears a failed revision that left the spec. */
     static Transition settle(ReconcileContext context) {
         String desired = context.input().desired().id();
-        if (context.failedRevision().filter(failed -> !failed.equals(desired)).isPresent()) {
-            context.clearFailedRevision();
+        if (context.history().failed().filter(failed -> !failed.equals(desired)).isPresent()) {
+            context.changeHistory(RevisionHistory::withoutFailed);
         }
         context.rollout()
                 .filter(last -> last.step() == RolloutStep.COMPLETE && last.finalizedAt() == null)

@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -40,7 +41,7 @@ final class RolloutFailureHandler {
         Obstacle cause = fail.cause();
         context.change(
                 next -> next.failure(cause.message()).failedMasternodes(cause.masternodes()));
-        context.fail(rollout.revision());
+        context.changeHistory(history -> history.withFailed(rollout.revision()));
         String where =
                 rollout.wave() == 0
                         ? "before its first wave"
@@ -55,7 +56,7 @@ final class RolloutFailureHandler {
         boolean pause = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
         // Masternodes that an earlier rollout moved are not restarted for a change that never
         // reached them.
-        boolean isBeforeWaves = rollout.strategy() == null;
+        boolean isBeforeWaves = context.phase() instanceof RolloutPhase.BeforeWaves;
         List<Masternode> moved = context.network().masternodes(Scopes.current(context)::runsChange);
         boolean leavesAlone =
                 isBeforeWaves

@@ -13,12 +13,13 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RevisionHistory;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.text.MessageText;
@@ -86,13 +87,13 @@ final class RolloutStart {
 
     private static Transition begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
         Revision desired = context.input().desired();
-        context.clearFailedRevision();
+        context.changeHistory(RevisionHistory::withoutFailed);
         context.set(
                 RolloutStatus.builder(
                                 desired.id(), desired.image(), RolloutStep.UPGRADING, context.now())
                         .from(context.stable().map(Revision::image).orElse(null))
                         .stalePromotion(context.input().annotations().get(Promotions.ANNOTATION))
-                        .staleAbort(context.input().annotations().get(Aborts.ANNOTATION))
+                        .staleAbort(context.input().annotations().get(AbortAnnotation.ANNOTATION))
                         .changes(changes(context))
                         .excused(
                                 context.network().masternodes(context.network()::isDown).stream()
@@ -106,7 +107,11 @@ final class RolloutStart {
     }
 
     private static List<String> changes(ReconcileContext context) {
-        return context.stableFields().changesIn(RevisionFields.of(context.input().spec())).stream()
+        return context
+                .history()
+                .stableFields()
+                .changesIn(RevisionFields.of(context.input().spec()))
+                .stream()
                 .limit(MAX_CHANGES)
                 .toList();
     }

@@ -11,13 +11,14 @@ import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
-import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
+import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
-import io.timecoin.operator.rollout.reconcile.Removals;
-import io.timecoin.operator.rollout.reconcile.Replacements;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,12 +29,12 @@ import java.util.function.Predicate;
 
 /**
  * Adds and removes masternodes to match {@code replicas} (consensus.md, Blocks): one at a time, additions first, and
- * never while the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalOrder}).
+ * never while the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalPrecedence}).
  *
  * <ol>
  *   <li>A joining masternode starts as a full node, syncs, and is then registered on the chain.
  *   <li>A leaving one is deregistered once the other voters have a live quorum, and keeps running until they have taken
- *       over its locks ({@link Departures}). Three voters always remain.
+ *       over its locks ({@link DeregistrationChecks}). Three voters always remain.
  * </ol>
  *
  * <p>The status records the masternode before any action on it, so that another process can continue.
@@ -99,10 +100,10 @@ final class Scaling {
         if (context.isPaused()) {
             return Optional.of("spec.rollout.paused to become false");
         }
-        if (isRolloutPending(context) && !RemovalOrder.isPending(context)) {
+        if (isRolloutPending(context) && !RemovalPrecedence.isPending(context)) {
             return Optional.of("the rollout to end");
         }
-        if (RemovalOrder.isWaveInFlight(context)) {
+        if (RemovalPrecedence.isWaveInFlight(context)) {
             return Optional.of("the gates of the rollout");
         }
         return context.input().isHalted() || context.network().lacksQuorum()
@@ -123,18 +124,18 @@ final class Scaling {
         List<Masternode> joiners = admittedJoiners(context.input());
         if (isRolloutPending(context)) {
             joiners =
-                    RemovalOrder.droppedVoters(context).isEmpty()
-                            ? Replacements.onChange(context)
-                            : Removals.replacements(context.input());
+                    RemovalPrecedence.droppedVoters(context).isEmpty()
+                            ? JoinerRevisions.onChange(context)
+                            : DroppedMasternodes.replacements(context.input());
         }
         boolean isBeforeWaves =
-                context.active().filter(rollout -> rollout.strategy() == null).isPresent();
+                context.active().isPresent() && context.phase() instanceof RolloutPhase.BeforeWaves;
         boolean isRemovalUrgent =
                 !isBeforeWaves
                         && leavers(context.input()).stream().anyMatch(context.network()::isDown);
         List<Masternode> startable =
                 joiners.stream()
-                        .filter(one -> Replacements.revisionFor(context, one).isPresent())
+                        .filter(one -> JoinerRevisions.revisionFor(context, one).isPresent())
                         .toList();
         return startable.isEmpty() && !isRemovalUrgent ? joiners : startable;
     }
@@ -175,7 +176,7 @@ final class Scaling {
                                 || known.step() == ScalingStep.REMOVING);
         return input.roster().following().stream()
                 .filter(one -> input.spec().deregistered() && isStored(one, departure))
-                .filter(one -> Departures.handover(input, one).isPresent())
+                .filter(one -> DeregistrationChecks.handover(input, one).isPresent())
                 .findFirst();
     }
 
@@ -187,7 +188,9 @@ final class Scaling {
         all.addAll(joiners);
         all.addAll(leavers(input));
         Predicate<Masternode> isBlocked =
-                one -> roster.leaving().contains(one) && Departures.blocker(input, one).isPresent();
+                one ->
+                        roster.leaving().contains(one)
+                                && DeregistrationChecks.blocker(input, one).isPresent();
         return all.stream()
                 .min(
                         Comparator.comparing(isBlocked::test)
@@ -195,8 +198,8 @@ final class Scaling {
     }
 
     private static List<Masternode> leavers(ReconcileInput input) {
-        boolean hasSpareSeat = input.quorum().members() > Departures.MIN_VOTERS;
-        return Removals.admitted(input).stream()
+        boolean hasSpareSeat = input.quorum().members() > DeregistrationChecks.MIN_VOTERS;
+        return DroppedMasternodes.admitted(input).stream()
                 .filter(one -> hasSpareSeat || input.network().isStandby(one))
                 .toList();
     }
@@ -231,7 +234,7 @@ final class Scaling {
     }
 
     private static boolean isAssigned(ReconcileContext context, Masternode masternode) {
-        return Replacements.revisionFor(context, masternode)
+        return JoinerRevisions.revisionFor(context, masternode)
                 .filter(masternode::isAssigned)
                 .isPresent();
     }
@@ -255,7 +258,7 @@ final class Scaling {
             ReconcileContext context, Masternode chosen, ScalingStep step) {
         return switch (step) {
             case SYNCING ->
-                    Replacements.revisionFor(context, chosen)
+                    JoinerRevisions.revisionFor(context, chosen)
                             .filter(revision -> !chosen.isAssigned(revision))
                             .map(revision -> new Action.Assign(chosen.name(), revision, false));
             case JOINING -> Optional.of(new Action.Register(chosen.name()));
@@ -264,7 +267,7 @@ final class Scaling {
                             ? Optional.empty()
                             : Optional.of(new Action.Deregister(chosen.name()));
             case REMOVING ->
-                    Departures.handover(context.input(), chosen).isPresent()
+                    DeregistrationChecks.handover(context.input(), chosen).isPresent()
                             ? Optional.empty()
                             : Optional.of(new Action.Remove(chosen.name()));
         };
@@ -272,10 +275,10 @@ final class Scaling {
 
     /** Why no deregistration is sent now. Another one during the wait for a motion would only cost a fee. */
     private static Optional<String> departureWait(ReconcileInput input, Masternode leaver) {
-        return Departures.blocker(input, leaver)
+        return DeregistrationChecks.blocker(input, leaver)
                 .or(() ->
                         Optional.of("the motion that releases its seat")
-                                .filter(_ -> Departures.awaitsMotion(input, leaver)));
+                                .filter(_ -> DeregistrationChecks.awaitsMotion(input, leaver)));
     }
 
     private static String describeWait(
@@ -290,12 +293,13 @@ final class Scaling {
                     departureWait(input, chosen)
                             .or(() -> obstacle)
                             .orElse("a block that deregisters " + chosen.name());
-            case REMOVING -> Departures.handover(input, chosen).orElse(chosen.name() + " to stop");
+            case REMOVING ->
+                    DeregistrationChecks.handover(input, chosen).orElse(chosen.name() + " to stop");
         };
     }
 
     private static String describeStart(ReconcileContext context, Masternode joiner) {
-        if (Replacements.revisionFor(context, joiner).isEmpty()) {
+        if (JoinerRevisions.revisionFor(context, joiner).isEmpty()) {
             return isRolloutPending(context)
                     ? "the rollout that adds pool %s to pass its canaries and be promoted"
                             .formatted(joiner.pool())

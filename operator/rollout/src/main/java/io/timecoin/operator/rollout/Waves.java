@@ -32,7 +32,7 @@ import java.util.TreeSet;
  *   <li>With a stored wave, it assigns the revision to the wave's masternodes, as far as the quorum allows.
  *   <li>Once all are assigned, it evaluates the gates. If they pass, the next wave or a {@link CanaryHold} begins.
  *   <li>The rollout fails on a permanent gate failure, an expired deadline, or a minute without a quorum.
- *   <li>The removal of a dropped voter goes before the waves and the final gate: {@link RemovalOrder}.
+ *   <li>The removal of a dropped voter goes before the waves and the final gate: {@link RemovalPrecedence}.
  *   <li>A rollback switches to all at once when the chain halts.
  * </ol>
  *
@@ -69,8 +69,8 @@ final class Waves {
             return context.waitFor("gates of the canaries");
         }
         if (waves.isEmpty()) {
-            return RemovalOrder.awaited(context)
-                    .or(() -> RemovalOrder.joiningCanaries(context))
+            return RemovalPrecedence.awaited(context)
+                    .or(() -> RemovalPrecedence.joiningCanaries(context))
                     .map(removal -> waitForOthers(context, removal))
                     .orElseGet(() -> new Transition.ToFinalGate(false));
         }
@@ -129,7 +129,7 @@ final class Waves {
     /** While a removal goes first, only masternodes that are down are restarted: it may need them back. */
     private static List<Masternode> notHeldByRemoval(
             ReconcileContext context, List<Masternode> wave) {
-        return RemovalOrder.goesFirst(context).isPresent()
+        return RemovalPrecedence.goesFirst(context).isPresent()
                 ? wave.stream().filter(context.network()::isDown).toList()
                 : wave;
     }
@@ -268,7 +268,7 @@ final class Waves {
                                 MessageText.abbreviate(wave.upgrading()),
                                 describeMissedSlots(wave)));
         return gateContext.checked().equals(FinalGate.checkedNames(context))
-                        && RemovalOrder.awaited(context).isEmpty()
+                        && RemovalPrecedence.awaited(context).isEmpty()
                 ? new Transition.ToFinalGate(true)
                 : new Transition.NextWave();
     }
@@ -330,9 +330,9 @@ final class Waves {
         Network network = context.network();
         return waitForOthers(
                 context,
-                RemovalOrder.awaited(context)
-                        .or(() -> RemovalOrder.underWay(context))
-                        .or(() -> RemovalOrder.joiningCanaries(context))
+                RemovalPrecedence.awaited(context)
+                        .or(() -> RemovalPrecedence.underWay(context))
+                        .or(() -> RemovalPrecedence.joiningCanaries(context))
                         .orElseGet(() ->
                                 new Obstacle(
                                         QuorumBudget.describeShortage(network),

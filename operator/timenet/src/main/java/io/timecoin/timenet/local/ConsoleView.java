@@ -12,7 +12,7 @@ import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.platform.ManifestLoader;
@@ -91,7 +91,9 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
         RollbackDecision.Accepted rollback = Rollbacks.decide(network, network.status());
         TimeNetwork annotated =
                 rollback.abort()
-                        .map(value -> manifests.withAnnotation(desired, Aborts.ANNOTATION, value))
+                        .map(value ->
+                                manifests.withAnnotation(
+                                        desired, AbortAnnotation.ANNOTATION, value))
                         .orElse(desired);
         return rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE
                 ? manifests.withImage(annotated, rollback.image())

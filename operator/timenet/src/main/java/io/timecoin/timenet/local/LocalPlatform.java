@@ -12,7 +12,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.Masternodes;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.timenet.local.process.ProcessStep;
 import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.local.state.DesiredState;
@@ -221,7 +221,9 @@ public record LocalPlatform(
                 kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
         TimeNetwork wanted =
                 pendingAbort(known, folder.status())
-                        .map(value -> manifests.withAnnotation(withImage, Aborts.ANNOTATION, value))
+                        .map(value ->
+                                manifests.withAnnotation(
+                                        withImage, AbortAnnotation.ANNOTATION, value))
                         .orElse(withImage);
         return fileEndorses || known.getSpec().endorse().isEmpty()
                 ? wanted
@@ -232,8 +234,8 @@ public record LocalPlatform(
     private static Optional<String> pendingAbort(TimeNetwork known, TimeNetworkStatus status) {
         Map<String, String> annotations = known.getMetadata().getAnnotations();
         return Optional.ofNullable(status.rollout())
-                .filter(rollout -> Aborts.isPending(rollout, annotations))
-                .map(_ -> annotations.get(Aborts.ANNOTATION));
+                .filter(rollout -> AbortAnnotation.isPending(rollout, annotations))
+                .map(_ -> annotations.get(AbortAnnotation.ANNOTATION));
     }
 
     @Override

@@ -18,7 +18,7 @@ import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -73,7 +73,8 @@ class ConsoleViewTest {
         TimeNetwork wanted = view.wanted(NetworkChange.ROLL_BACK);
 
         assertThat(wanted.getSpec()).isEqualTo(changed.getSpec());
-        assertThat(Aborts.isPending(rollout, wanted.getMetadata().getAnnotations())).isTrue();
+        assertThat(AbortAnnotation.isPending(rollout, wanted.getMetadata().getAnnotations()))
+                .isTrue();
         assertThat(new DesiredState(context, folder).store(wanted)).isTrue();
     }
 

@@ -15,7 +15,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.platform.RollbackDecision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Instant;
 import java.util.Map;
@@ -123,7 +123,8 @@ public record ConsoleRequests(
                     case RollbackDecision.Accepted accepted -> accepted;
                 };
         Map<String, Object> fields = new TreeMap<>();
-        rollback.abort().ifPresent(value -> fields.putAll(annotation(Aborts.ANNOTATION, value)));
+        rollback.abort()
+                .ifPresent(value -> fields.putAll(annotation(AbortAnnotation.ANNOTATION, value)));
         if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
             fields.put("/spec/image", rollback.image());
         }

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.io.IOException;
@@ -128,7 +128,7 @@ final class RandomOwner {
 
     private void abort(RolloutStatus current) {
         hasAborted = true;
-        annotate(Aborts.ANNOTATION, Aborts.valueFor(current));
+        annotate(AbortAnnotation.ANNOTATION, AbortAnnotation.valueFor(current));
     }
 
     private void annotate(String key, String value) {

@@ -17,7 +17,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.TestClients;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -74,7 +74,10 @@ class ConsoleRequestsTest {
 
         reconcileThrice(network, request("roll-back", true));
 
-        assertThat(patches).singleElement().asString().contains(Aborts.ANNOTATION, revision);
+        assertThat(patches)
+                .singleElement()
+                .asString()
+                .contains(AbortAnnotation.ANNOTATION, revision);
         assertThat(patches.getFirst().contains("/spec/image")).isEqualTo(isOnlyChange);
     }
 

@@ -37,8 +37,9 @@ public final class KnownRules {
 
     /** Adds the newest known rule set to the history records of the running revisions. */
     public static void recordInHistory(ReconcileContext context) {
-        context.amendHistory(
-                past -> past.rules() == null ? withKnownRules(past, context.network()) : past);
+        context.changeHistory(history ->
+                history.amended(past ->
+                        past.rules() == null ? withKnownRules(past, context.network()) : past));
     }
 
     private static RolloutRecord withKnownRules(RolloutRecord past, Network network) {

@@ -5,7 +5,6 @@ import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.HoldStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,9 +44,9 @@ public final class Promotions {
 
     /** The hold of a rollout, while it lasts. */
     public static Optional<HoldStatus> hold(RolloutStatus rollout) {
-        return Optional.ofNullable(rollout.hold())
-                .filter(hold ->
-                        hold.promotedAt() == null && rollout.step() == RolloutStep.UPGRADING);
+        return RolloutPhase.of(rollout) instanceof RolloutPhase.Hold(HoldStatus hold)
+                ? Optional.of(hold)
+                : Optional.empty();
     }
 
     /** A value of the annotation that promotes this rollout. */
@@ -63,7 +62,7 @@ public final class Promotions {
         return !value.equals(rollout.stalePromotion()) && names(rollout, value);
     }
 
-    /** Whether the value of this annotation, or of that of {@link Aborts}, names the rollout's revision. */
+    /** Whether the value of this annotation, or of that of {@link AbortAnnotation}, names the rollout's revision. */
     public static boolean names(RolloutStatus rollout, String value) {
         return value.equals(rollout.revision()) || value.startsWith(rollout.revision() + "@");
     }

@@ -2,16 +2,12 @@ package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
-import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.gates.GateReport;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,14 +21,14 @@ import java.util.function.UnaryOperator;
  */
 public final class ReconcileContext {
     private final ReconcileInput input;
-    private final List<RolloutRecord> history;
+
     private final List<Masternode> dropped;
     private final List<Action> actions = new ArrayList<>();
     private final List<RolloutEvent> events = new ArrayList<>();
     private Optional<RolloutStatus> rollout;
-    private Optional<Revision> stable;
-    private RevisionFields stableFields;
-    private Optional<String> failedRevision;
+    private RevisionHistory history;
+
+    // What this reconcile has found, for the status.
     private List<List<String>> plan = List.of();
     private Optional<GateReport> gates = Optional.empty();
     private Optional<String> windowOpening = Optional.empty();
@@ -40,27 +36,10 @@ public final class ReconcileContext {
     private WaitReason waitReason = WaitReason.IN_PROGRESS;
 
     public ReconcileContext(ReconcileInput input) {
-        TimeNetworkStatus status = input.previous();
         this.input = input;
-        this.dropped = Removals.dropped(input);
-        this.history = new ArrayList<>(status.history());
-        this.rollout = Optional.ofNullable(status.rollout());
-        this.stable =
-                Optional.ofNullable(status.stable())
-                        .map(known -> Revision.of(known.revision(), known.image()));
-        this.failedRevision = Optional.ofNullable(status.failedRevision());
-        this.stableFields =
-                Optional.ofNullable(status.stable())
-                        .map(RevisionFields::of)
-                        .filter(RevisionFields::isKnown)
-                        .or(() -> stable.map(known -> fieldsOf(known, input)))
-                        .orElse(RevisionFields.UNKNOWN);
-    }
-
-    private static RevisionFields fieldsOf(Revision revision, ReconcileInput input) {
-        return revision.id().equals(input.desired().id())
-                ? RevisionFields.of(input.spec())
-                : RevisionFields.UNKNOWN;
+        this.dropped = DroppedMasternodes.dropped(input);
+        this.rollout = Optional.ofNullable(input.previous().rollout());
+        this.history = RevisionHistory.of(input);
     }
 
     public ReconcileInput input() {
@@ -82,7 +61,7 @@ public final class ReconcileContext {
 
     /** Returns the rollout in progress, if any. */
     public Optional<RolloutStatus> active() {
-        return rollout.filter(last -> isActive(last.step()));
+        return rollout.filter(ReconcileContext::isActive);
     }
 
     /** Returns the rollout in progress, which must exist. */
@@ -92,15 +71,14 @@ public final class ReconcileContext {
 
     /** Returns the rollout in progress, or the last one if the desired revision has failed. */
     public Optional<RolloutStatus> unresolvedRollout() {
-        boolean failed = failedRevision.filter(input.desired().id()::equals).isPresent();
-        return rollout.filter(last -> failed || isActive(last.step()));
+        boolean failed = history.hasFailed(input.desired().id());
+        return rollout.filter(last -> failed || isActive(last));
     }
 
     /** Whether the desired revision is not yet stable and assigned everywhere, and is not known to fail. */
     public boolean isRolloutDue() {
         String desired = input.desired().id();
-        boolean failedBefore = failedRevision.filter(desired::equals).isPresent();
-        boolean isStable = stable.filter(now -> now.id().equals(desired)).isPresent();
+
         List<String> unrevertable = unrevertable(desired);
         boolean everywhere =
                 network().masternodes().stream()
@@ -108,62 +86,33 @@ public final class ReconcileContext {
                                 one.isAssigned(desired)
                                         || isDropped(one)
                                         || unrevertable.contains(one.name()));
-        return !failedBefore && !(isStable && everywhere);
+        return !history.hasFailed(desired) && !(history.isStable(desired) && everywhere);
     }
 
     /** Returns the last revision that passed every gate on the whole network. */
     public Optional<Revision> stable() {
-        return stable;
-    }
-
-    /** Returns the fields of the stable revision. Those of an older release's are known once the spec names it. */
-    public RevisionFields stableFields() {
-        return stableFields;
-    }
-
-    /** Whether the stable revision has a template for this pool; assumed while its fields are unknown. */
-    public boolean stableHasPool(String pool) {
-        RevisionFields fields = stableFields();
-        return !fields.isKnown() || fields.hasPool(pool);
+        return history.stable();
     }
 
     /** Names the masternodes that cannot move to a revision, because it is the stable one and their pool is newer. */
     public List<String> unrevertable(String target) {
-        if (stable.filter(known -> known.id().equals(target)).isEmpty()) {
+        if (!history.isStable(target)) {
             return List.of();
         }
         return network()
-                .masternodes(one -> !one.hasTemplateOf(target) && !stableHasPool(one.pool()))
+                .masternodes(
+                        one -> !one.hasTemplateOf(target) && !history.stableHasPool(one.pool()))
                 .stream()
                 .map(Masternode::name)
                 .toList();
     }
 
-    /**
-     * Whether the spec goes back: to the stable revision, or to an image that ran before it. The earlier image must be
-     * the only change, or come with the settings that it ran with, so that no untested change travels with it.
-     */
+    /** Whether the spec goes back to what has run before; see {@link RevisionHistory#isRevert}. */
     public boolean isRevert() {
-        return stable.filter(
-                        known -> known.id().equals(input.desired().id()) || isEarlierThan(known))
-                .isPresent();
+        return history.isRevert(input);
     }
 
-    private boolean isEarlierThan(Revision current) {
-        Revision desired = input.desired();
-        List<RolloutRecord> completed =
-                history.reversed().stream()
-                        .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE)
-                        .toList();
-        List<String> images = completed.stream().map(RolloutRecord::image).toList();
-        int first = images.indexOf(desired.image());
-        return first >= 0
-                && first < images.indexOf(current.image())
-                && (completed.stream().anyMatch(ended -> ended.revision().equals(desired.id()))
-                        || Revision.of(input.spec(), current.image()).id().equals(current.id()));
-    }
-
-    /** Returns the masternodes that the spec has dropped and that will leave; see {@link Removals#dropped}. */
+    /** Returns the masternodes that the spec has dropped and that will leave; see {@link DroppedMasternodes#dropped}. */
     public List<Masternode> dropped() {
         return dropped;
     }
@@ -182,14 +131,8 @@ public final class ReconcileContext {
         return active().filter(known -> known.abortedAt() != null).isPresent();
     }
 
-    /** Returns the revision that failed and is not retried. */
-    public Optional<String> failedRevision() {
-        return failedRevision;
-    }
-
-    /** Rollouts that ended, the latest first. */
-    public List<RolloutRecord> history() {
-        return List.copyOf(history);
+    public RevisionHistory history() {
+        return history;
     }
 
     /** Returns the pending waves while the rollout is suspended. */
@@ -240,7 +183,7 @@ public final class ReconcileContext {
     /** Returns the target revision: that of the rollout, or the stable one during a rollback. */
     public Revision target() {
         Revision revision = Revision.of(current().revision(), current().image());
-        return isRollback() ? stable.orElse(revision) : revision;
+        return isRollback() ? stable().orElse(revision) : revision;
     }
 
     /** Returns the limits on the wave size. */
@@ -251,18 +194,17 @@ public final class ReconcileContext {
         return isRollback() ? WaveLimits.ofRollback(strategy) : WaveLimits.of(spec, strategy);
     }
 
-    public boolean isRollback() {
-        return switch (current().step()) {
-            case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> true;
-            case UPGRADING, FINAL_GATE, PAUSED, COMPLETE, ROLLED_BACK, FAILED -> false;
-        };
+    /** Returns the phase of the rollout in progress, which must exist. */
+    public RolloutPhase phase() {
+        return RolloutPhase.of(current());
     }
 
-    private static boolean isActive(RolloutStep step) {
-        return switch (step) {
-            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> true;
-            case PAUSED, COMPLETE, ROLLED_BACK, FAILED -> false;
-        };
+    public boolean isRollback() {
+        return phase() instanceof RolloutPhase.RollingBack;
+    }
+
+    private static boolean isActive(RolloutStatus rollout) {
+        return !(RolloutPhase.of(rollout) instanceof RolloutPhase.Ended);
     }
 
     public void set(RolloutStatus next) {
@@ -292,31 +234,13 @@ public final class ReconcileContext {
         return new Transition.Wait();
     }
 
-    public void stable(Revision next) {
-        stable = Optional.of(next);
-        stableFields = fieldsOf(next, input);
-        failedRevision = Optional.empty();
+    public void changeHistory(UnaryOperator<RevisionHistory> change) {
+        history = change.apply(history);
     }
 
-    public void fail(String revision) {
-        failedRevision = Optional.of(revision);
-    }
-
-    public void clearFailedRevision() {
-        failedRevision = Optional.empty();
-    }
-
+    /** Adds a rollout that has ended to the history. */
     public void record(RolloutRecord ended) {
-        history.addFirst(ended);
-        int limit = input.spec().rollout().historyLimit();
-        while (history.size() > limit) {
-            history.removeLast();
-        }
-    }
-
-    /** Replaces each record of a past rollout by its amended form. */
-    public void amendHistory(UnaryOperator<RolloutRecord> amendment) {
-        history.replaceAll(amendment);
+        history = history.withRecord(ended, input.spec().rollout().historyLimit());
     }
 
     public void plan(List<List<String>> waves) {

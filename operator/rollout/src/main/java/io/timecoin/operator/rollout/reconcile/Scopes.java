@@ -49,8 +49,8 @@ public final class Scopes {
                 stable,
                 skipped,
                 Set.copyOf(excused),
-                Replacements.onChange(context).size(),
-                leavingSeats(context, returnsToStable || Replacements.waitForRollout(context)));
+                JoinerRevisions.onChange(context).size(),
+                leavingSeats(context, returnsToStable || JoinerRevisions.waitForRollout(context)));
     }
 
     /**
@@ -63,7 +63,7 @@ public final class Scopes {
                         network.isVoter(one)
                                 && network.isLive(one)
                                 && ((!cannotWait && context.isDropped(one))
-                                        || Removals.isUnderWay(context.input(), one)))
+                                        || DroppedMasternodes.isUnderWay(context.input(), one)))
                 .size();
     }
 

@@ -22,7 +22,7 @@ final class MemberTemplates {
 
     MemberTemplates(ReconcileContext context) {
         this.context = context;
-        this.stable = context.stableFields();
+        this.stable = context.history().stableFields();
         boolean isStable = context.stable().filter(context.input().desired()::equals).isPresent();
         this.desired = isStable ? stable : RevisionFields.of(context.input().spec());
     }

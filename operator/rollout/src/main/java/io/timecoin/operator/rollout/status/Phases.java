@@ -3,12 +3,10 @@ package io.timecoin.operator.rollout.status;
 import io.timecoin.crds.v1alpha1.status.HibernationStatus;
 import io.timecoin.crds.v1alpha1.status.HibernationStep;
 import io.timecoin.crds.v1alpha1.status.Phase;
-import io.timecoin.crds.v1alpha1.status.PreflightStatus;
-import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
-import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -42,13 +40,16 @@ final class Phases {
     }
 
     private static Phase of(ReconcileContext context, RolloutStatus rollout) {
-        return switch (rollout.step()) {
-            case UPGRADING, FINAL_GATE ->
+        return switch (RolloutPhase.of(rollout)) {
+            case RolloutPhase.BeforeWaves _,
+                    RolloutPhase.Wave _,
+                    RolloutPhase.Hold _,
+                    RolloutPhase.FinalGate _ ->
                     context.stable().isEmpty() ? Phase.BOOTSTRAPPING : Phase.ROLLING_OUT;
-            case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> Phase.ROLLING_BACK;
-            case PAUSED -> Phase.PAUSED;
-            case FAILED -> Phase.DEGRADED;
-            case COMPLETE, ROLLED_BACK -> whileIdle(context);
+            case RolloutPhase.RollingBack _ -> Phase.ROLLING_BACK;
+            case RolloutPhase.Paused _ -> Phase.PAUSED;
+            case RolloutPhase.Failed _ -> Phase.DEGRADED;
+            case RolloutPhase.Complete _, RolloutPhase.RolledBack _ -> whileIdle(context);
         };
     }
 
@@ -61,27 +62,21 @@ final class Phases {
 
     /** Summarizes the rollout for a table column. */
     static String summary(RolloutStatus rollout) {
-        return switch (rollout.step()) {
-            case UPGRADING -> progress(rollout);
-            case FINAL_GATE -> "final gate";
-            case ROLLING_BACK -> "rollback " + rollout.wave() + "/" + rollout.waves();
-            case FINAL_GATE_OF_ROLLBACK -> "final gate of rollback";
-            case PAUSED -> "paused";
-            case COMPLETE -> "complete";
-            case ROLLED_BACK -> rollout.abortedAt() == null ? "rolled back" : "aborted";
-            case FAILED -> "failed";
+        String wave = rollout.wave() + "/" + rollout.waves();
+        return switch (RolloutPhase.of(rollout)) {
+            case RolloutPhase.Preflight _ -> "preflight";
+            case RolloutPhase.Starting _, RolloutPhase.Wave _ ->
+                    rollout.wave() == 0 ? "before wave 1" : "wave " + wave;
+            case RolloutPhase.Hold _ -> "wave " + wave + ", held";
+            case RolloutPhase.FinalGate _ -> "final gate";
+            case RolloutPhase.RollbackWave _ -> "rollback " + wave;
+            case RolloutPhase.RollbackFinalGate _ -> "final gate of rollback";
+            case RolloutPhase.Paused _ -> "paused";
+            case RolloutPhase.Complete _ -> "complete";
+            case RolloutPhase.RolledBack(boolean isAborted) ->
+                    isAborted ? "aborted" : "rolled back";
+            case RolloutPhase.Failed _ -> "failed";
         };
-    }
-
-    private static String progress(RolloutStatus rollout) {
-        PreflightStatus preflight = rollout.preflight();
-        if (preflight != null && preflight.step() == PreflightStep.RUNNING) {
-            return "preflight";
-        }
-        String held = Promotions.hold(rollout).isPresent() ? ", held" : "";
-        return rollout.wave() == 0
-                ? "before wave 1"
-                : "wave " + rollout.wave() + "/" + rollout.waves() + held;
     }
 
     /** Summarizes the scaling step and what it waits for. */

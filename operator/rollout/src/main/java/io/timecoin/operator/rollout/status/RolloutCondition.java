@@ -5,8 +5,8 @@ import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -57,8 +57,12 @@ final class RolloutCondition {
     }
 
     private static ConditionReason reason(RolloutStatus rollout, WaitReason waitReason) {
-        return switch (rollout.step()) {
-            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
+        return switch (RolloutPhase.of(rollout)) {
+            case RolloutPhase.BeforeWaves _,
+                    RolloutPhase.Wave _,
+                    RolloutPhase.Hold _,
+                    RolloutPhase.FinalGate _,
+                    RolloutPhase.RollingBack _ ->
                     switch (waitReason) {
                         case IN_PROGRESS -> ConditionReason.IN_PROGRESS;
                         case PAUSED -> ConditionReason.PAUSED;
@@ -69,30 +73,29 @@ final class RolloutCondition {
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
                         case NOT_A_MASTERNODE -> ConditionReason.NOT_A_MASTERNODE;
                     };
-            case PAUSED -> ConditionReason.PAUSED;
-            case COMPLETE -> ConditionReason.AS_EXPECTED;
-            case ROLLED_BACK -> ConditionReason.ROLLED_BACK;
-            case FAILED -> ConditionReason.FAILED;
+            case RolloutPhase.Paused _ -> ConditionReason.PAUSED;
+            case RolloutPhase.Complete _ -> ConditionReason.AS_EXPECTED;
+            case RolloutPhase.RolledBack _ -> ConditionReason.ROLLED_BACK;
+            case RolloutPhase.Failed _ -> ConditionReason.FAILED;
         };
     }
 
     private static String message(RolloutStatus rollout) {
         String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
-        return switch (rollout.step()) {
-            case UPGRADING, FINAL_GATE ->
-                    Phases.summary(rollout)
-                            + (Promotions.hold(rollout).isPresent() ? ": waiting for " : ": ")
-                            + waitingFor;
-            case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
+        return switch (RolloutPhase.of(rollout)) {
+            case RolloutPhase.BeforeWaves _, RolloutPhase.Wave _, RolloutPhase.FinalGate _ ->
+                    Phases.summary(rollout) + ": " + waitingFor;
+            case RolloutPhase.Hold _ -> Phases.summary(rollout) + ": waiting for " + waitingFor;
+            case RolloutPhase.RollingBack _ ->
                     "%s: %s; %s"
                             .formatted(
                                     Phases.summary(rollout),
                                     waitingFor,
                                     RolloutText.failure(rollout));
-            case PAUSED, FAILED ->
+            case RolloutPhase.Paused _, RolloutPhase.Failed _ ->
                     RolloutText.failure(rollout)
                             + "; change the spec, or set rollout.restartAt to retry";
-            case ROLLED_BACK, COMPLETE ->
+            case RolloutPhase.RolledBack _, RolloutPhase.Complete _ ->
                     RolloutText.failure(rollout)
                             + "; the spec still holds the change: correct or revert it";
         };

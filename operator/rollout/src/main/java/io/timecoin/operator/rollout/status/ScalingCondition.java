@@ -9,7 +9,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
-import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.text.MessageText;
@@ -30,7 +30,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
         List<String> differences = differences();
         Optional<String> seating = SeatConditions.awaited(network);
         if (input.spec().deregistered()
-                && (scaling.isEmpty() || Departures.refusal(input).isPresent())) {
+                && (scaling.isEmpty() || DeregistrationChecks.refusal(input).isPresent())) {
             return deregistered();
         }
         // A step that waits for the rollout must not hide the confirmation that the rollout may
@@ -56,12 +56,14 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
         if (input.confirmationRequest().isPresent()) {
             return no(TYPE, ConditionReason.UNCONFIRMED, input.confirmationRequest().get());
         }
-        if (Departures.lacksSuccessor(input)) {
+        if (DeregistrationChecks.lacksSuccessor(input)) {
             return no(
                     TYPE,
                     ConditionReason.LEAVE_REFUSED,
                     "%s; a chain needs %d voters, so add or endorse another first"
-                            .formatted(MessageText.abbreviate(differences), Departures.MIN_VOTERS));
+                            .formatted(
+                                    MessageText.abbreviate(differences),
+                                    DeregistrationChecks.MIN_VOTERS));
         }
         String pause =
                 context.isPaused() ? "; waiting for spec.rollout.paused to become false" : "";
@@ -72,7 +74,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
     private ConditionResult deregistered() {
 
         Roster roster = input.roster();
-        Optional<String> refusal = Departures.refusal(input);
+        Optional<String> refusal = DeregistrationChecks.refusal(input);
         if (refusal.isPresent()) {
             return no(TYPE, ConditionReason.LEAVE_REFUSED, refusal.get());
         }
@@ -94,7 +96,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
                         && input.roster().joining().stream()
                                 .anyMatch(one ->
                                         one.name().equals(scaling.masternode())
-                                                && !context.stableHasPool(one.pool()));
+                                                && !context.history().stableHasPool(one.pool()));
         if (hasNoRevision) {
             return ConditionReason.REVISION_MISSING;
         }

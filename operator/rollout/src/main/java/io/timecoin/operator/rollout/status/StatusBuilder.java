@@ -58,11 +58,11 @@ public final class StatusBuilder {
                                                 new StableRevision(
                                                         stable.id(),
                                                         stable.image(),
-                                                        context.stableFields().hashes()))
+                                                        context.history().stableFields().hashes()))
                                         .orElse(null))
                         .plan(numbered(context.plan()))
-                        .failedRevision(context.failedRevision().orElse(null))
-                        .history(context.history())
+                        .failedRevision(context.history().failed().orElse(null))
+                        .history(context.history().records())
                         .members(Members.of(context))
                         .conditions(
                                 ConditionEvaluator.evaluate(context, scaling, matrix, generation))

@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -114,13 +114,16 @@ class AbortTest {
                                         4, 0, List.of(), new RulesStatus(3, null, List.of())))
                         .build();
 
-        assertThat(Aborts.refusal(held)).isEmpty();
-        assertThat(Aborts.refusal(later)).get().asString().contains("knows rule sets up to 2");
+        assertThat(AbortAnnotation.refusal(held)).isEmpty();
+        assertThat(AbortAnnotation.refusal(later))
+                .get()
+                .asString()
+                .contains("knows rule sets up to 2");
     }
 
     @ParameterizedTest
     @CsvSource({
-        Aborts.ANNOTATION + ", ABORT_REFUSED",
+        AbortAnnotation.ANNOTATION + ", ABORT_REFUSED",
         Promotions.ANNOTATION + ", PROMOTION_IGNORED"
     })
     void aValueThatNamesAnotherRevisionIsReportedOnce(String annotation, EventReason event) {
@@ -148,6 +151,7 @@ class AbortTest {
     }
 
     private static Scenario abort(Scenario scenario) {
-        return scenario.annotate(Aborts.ANNOTATION, Aborts.valueFor(scenario.rollout()));
+        return scenario.annotate(
+                AbortAnnotation.ANNOTATION, AbortAnnotation.valueFor(scenario.rollout()));
     }
 }

@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Action;
-import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,9 @@ class DepartureTest {
         assertThat(scenario.network.isMember("gold-4")).isFalse();
         assertThat(scenario.network.names()).contains("gold-4");
         assertThat(scaled(scenario).getMessage())
-                .contains("the lock handover: 2 voters have taken over, 3 must", Departures.FORCE);
+                .contains(
+                        "the lock handover: 2 voters have taken over, 3 must",
+                        DeregistrationChecks.FORCE);
 
         scenario.network.seats.withoutLocks.remove("gold-1");
         assertThat(scenario.run(A_WHILE).network.names()).doesNotContain("gold-4");
@@ -45,10 +47,10 @@ class DepartureTest {
         Scenario scenario = running(5, 0, false);
         scenario.network.seats.withoutLocks.addAll(List.of("gold-0", "gold-1"));
 
-        scenario.scale(0, 4).annotate(Departures.FORCE, "gold-3").run(A_WHILE);
+        scenario.scale(0, 4).annotate(DeregistrationChecks.FORCE, "gold-3").run(A_WHILE);
         assertThat(scenario.network.names()).contains("gold-4");
 
-        scenario.annotate(Departures.FORCE, "gold-4").run(A_WHILE);
+        scenario.annotate(DeregistrationChecks.FORCE, "gold-4").run(A_WHILE);
         assertThat(scenario.network.names()).doesNotContain("gold-4");
     }
 

@@ -18,7 +18,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -386,7 +386,7 @@ final class EditSequence {
                     });
         }
         // With three voters, none can leave and none can restart while one is dead.
-        boolean hasNoSpareSeat = network.quorum().members() == Departures.MIN_VOTERS;
+        boolean hasNoSpareSeat = network.quorum().members() == DeregistrationChecks.MIN_VOTERS;
         if (advice.contains("timenet recover")
                 || advice.contains("a chain needs")
                 || (hasNoSpareSeat && advice.contains("bring them back"))) {

@@ -7,7 +7,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.command.watch.NetworkWait;
@@ -62,7 +62,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         RollbackDecision.Accepted rollback = Rollbacks.decide(network, before);
         Set<String> earlierEvents = Set.copyOf(network.events());
         if (rollback.abort().isPresent()) {
-            network.annotate(Aborts.ANNOTATION, rollback.abort().get());
+            network.annotate(AbortAnnotation.ANNOTATION, rollback.abort().get());
         }
         if (rollback.spec() == RollbackDecision.SpecEffect.SET_IMAGE) {
             network.change(new ManifestLoader().withImage(network.desired(), rollback.image()));

@@ -2,7 +2,7 @@ package io.timecoin.timenet.command.watch;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Instant;
@@ -37,7 +37,7 @@ record AbortWait(Instant startedAt, String stableRevision) {
             case UPGRADING, FINAL_GATE ->
                     failed(
                             "the rollout was not aborted: "
-                                    + Aborts.refusal(status)
+                                    + AbortAnnotation.refusal(status)
                                             .orElse("the annotation was removed or replaced"));
             case COMPLETE -> failed("the rollout completed before it could be aborted");
         };

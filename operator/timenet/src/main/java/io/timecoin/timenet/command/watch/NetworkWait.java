@@ -10,7 +10,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.timenet.output.CatchUpNotices;
 import io.timecoin.timenet.output.FirstStartNotice;
@@ -147,7 +147,8 @@ public final class NetworkWait {
         return rollout != null
                 && rollout.revision().equals(Revision.of(desired.getSpec()).id())
                 && (rollout.abortedAt() != null
-                        || Aborts.isPending(rollout, desired.getMetadata().getAnnotations()));
+                        || AbortAnnotation.isPending(
+                                rollout, desired.getMetadata().getAnnotations()));
     }
 
     public void printOverview() {

@@ -11,7 +11,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
@@ -153,8 +153,8 @@ public record WaitCondition(
 
     /** As with a promotion, the generation does not show whether the status reflects the annotation. */
     private static boolean awaitsAbort(TimeNetwork desired, RolloutStatus rollout) {
-        return Aborts.isAbortable(rollout)
-                && Aborts.isPending(rollout, desired.getMetadata().getAnnotations());
+        return AbortAnnotation.isAbortable(rollout)
+                && AbortAnnotation.isPending(rollout, desired.getMetadata().getAnnotations());
     }
 
     /** An abort runs even under {@code rollout.paused}. */

@@ -4,8 +4,8 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.platform.Registrar;
-import io.timecoin.operator.rollout.reconcile.Aborts;
-import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
+import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.local.process.RevisionStore;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -48,8 +48,8 @@ public record DesiredState(CliContext context, NetworkFolder network) {
 
     private static List<String> requests(TimeNetwork network) {
         return Stream.of(
-                        Aborts.ANNOTATION,
-                        Departures.FORCE,
+                        AbortAnnotation.ANNOTATION,
+                        DeregistrationChecks.FORCE,
                         Promotions.ANNOTATION,
                         Registrar.REPLACE_COLLATERAL)
                 .map(key -> network.getMetadata().getAnnotations().getOrDefault(key, ""))

@@ -19,7 +19,7 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.status.Kstatus;
 import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.platform.Platform;
@@ -139,7 +139,7 @@ class RolloutCommandTest {
     @Test
     void aHoldThatIsBeingAbortedIsAFailure() throws Exception {
         TimeNetwork aborted = network(2, NEW, held());
-        aborted.getMetadata().setAnnotations(Map.of(Aborts.ANNOTATION, "b"));
+        aborted.getMetadata().setAnnotations(Map.of(AbortAnnotation.ANNOTATION, "b"));
 
         int code =
                 await(

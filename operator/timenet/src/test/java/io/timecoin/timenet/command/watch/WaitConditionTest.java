@@ -13,7 +13,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.ManifestLoader;
@@ -221,7 +221,7 @@ class WaitConditionTest {
     private static TimeNetwork aborted() {
         ManifestLoader manifests = new ManifestLoader();
         return manifests.withAnnotation(
-                manifests.withPaused(DESIRED, true), Aborts.ANNOTATION, "b");
+                manifests.withPaused(DESIRED, true), AbortAnnotation.ANNOTATION, "b");
     }
 
     private static RolloutStatus.Builder aborting(RolloutStep step) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the masternodes that the spec has dropped, and that scaling removes ahead of a rollout (rollouts.md, Scaling). */
-public final class Removals {
-    private Removals() {}
+public final class DroppedMasternodes {
+    private DroppedMasternodes() {}
 
     /**
      * Returns the masternodes that may be deregistered once enough voters remain. Standbys come first, which would
@@ -23,7 +23,8 @@ public final class Removals {
             return List.of();
         }
         boolean isHeld =
-                input.confirmationRequest().isPresent() || Departures.refusal(input).isPresent();
+                input.confirmationRequest().isPresent()
+                        || DeregistrationChecks.refusal(input).isPresent();
         return input.roster().leaving().reversed().stream()
                 .filter(one -> !isHeld || input.scalingStep(one).isPresent())
                 .filter(one ->
@@ -44,7 +45,9 @@ public final class Removals {
         Network network = input.network();
         int successors = replacements(input).size() + network.awaitedSeats().size();
         int spareSeats =
-                Math.max(0, network.quorum().members() + successors - Departures.MIN_VOTERS);
+                Math.max(
+                        0,
+                        network.quorum().members() + successors - DeregistrationChecks.MIN_VOTERS);
         return Stream.concat(
                         admitted.stream().filter(network::isStandby),
                         admitted.stream().filter(network::isVoter).limit(spareSeats))
@@ -63,6 +66,6 @@ public final class Removals {
     /** Whether a voter's deregistration may have been sent, so that any block can release its seat. */
     public static boolean isUnderWay(ReconcileInput input, Masternode voter) {
         return input.scalingStep(voter).equals(Optional.of(ScalingStep.LEAVING))
-                || Departures.awaitsMotion(input, voter);
+                || DeregistrationChecks.awaitsMotion(input, voter);
     }
 }

@@ -7,11 +7,11 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.plan.RolloutScope;
+import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
+import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
-import io.timecoin.operator.rollout.reconcile.Removals;
-import io.timecoin.operator.rollout.reconcile.Replacements;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -28,18 +28,18 @@ import java.util.function.Predicate;
  *   <li>If a step of it is overdue or needs the rollout, the waves continue within the budget that remains.
  * </ol>
  */
-final class RemovalOrder {
+final class RemovalPrecedence {
     /** A registration or deregistration takes effect within this many blocks. */
     private static final int BLOCKS_PER_STEP = 2;
 
-    private RemovalOrder() {}
+    private RemovalPrecedence() {}
 
     /** Whether a masternode is to be removed, or a replacement has started, so that scaling does not wait for the end of a rollout. */
     static boolean isPending(ReconcileContext context) {
         ScalingStatus stored = context.input().previous().scaling();
         return !context.dropped().isEmpty()
                 || !context.input().roster().gone().isEmpty()
-                || !Replacements.onChange(context).isEmpty()
+                || !JoinerRevisions.onChange(context).isEmpty()
                 || (stored != null
                         && (stored.step() == ScalingStep.LEAVING
                                 || stored.step() == ScalingStep.REMOVING));
@@ -52,7 +52,7 @@ final class RemovalOrder {
                 context.isRollback()
                         || context.current().onHaltedChain()
                         || context.input().isHalted();
-        if (voters.isEmpty() || isUrgent || Replacements.waitForRollout(context)) {
+        if (voters.isEmpty() || isUrgent || JoinerRevisions.waitForRollout(context)) {
             return Optional.empty();
         }
         return Optional.of(removalOf(voters));
@@ -60,7 +60,8 @@ final class RemovalOrder {
 
     /** Describes the replacements that run the rollout's revision, and must join before it can be checked. */
     static Optional<Obstacle> joiningCanaries(ReconcileContext context) {
-        List<String> names = Replacements.onChange(context).stream().map(Masternode::name).toList();
+        List<String> names =
+                JoinerRevisions.onChange(context).stream().map(Masternode::name).toList();
         return names.isEmpty() || context.isRollback()
                 ? Optional.empty()
                 : Optional.of(
@@ -74,7 +75,7 @@ final class RemovalOrder {
     static Optional<Obstacle> underWay(ReconcileContext context) {
         return context
                 .network()
-                .masternodes(one -> Removals.isUnderWay(context.input(), one))
+                .masternodes(one -> DroppedMasternodes.isUnderWay(context.input(), one))
                 .stream()
                 .findFirst()
                 .map(one -> removalOf(List.of(one.name())));

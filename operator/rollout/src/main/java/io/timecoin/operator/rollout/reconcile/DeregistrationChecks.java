@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks the preconditions for deregistering a masternode and for stopping it (rollouts.md, Scaling). */
-public final class Departures {
+public final class DeregistrationChecks {
 
     /** The TimeNetwork annotation that names a masternode to remove without the checks that protect the chain. */
     public static final String FORCE = "time-coin.io/force-removal";
@@ -24,7 +24,7 @@ public final class Departures {
     /** The minimum number of voters, across all owners. */
     public static final int MIN_VOTERS = 3;
 
-    private Departures() {}
+    private DeregistrationChecks() {}
 
     /** Describes what a deregistration waits for; empty if the chain does not need the masternode. */
     public static Optional<String> blocker(ReconcileInput input, Masternode leaver) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One edit that drops a masternode and changes the others. */
-class RemovalOrderTest {
+class RemovalPrecedenceTest {
     private static final TimeNetworkSpec FOUR = ScalingTest.admitting("Free");
     private static final String NEW = "time-node:1.1.0";
 

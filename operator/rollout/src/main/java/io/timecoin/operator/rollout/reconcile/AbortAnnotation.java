@@ -1,7 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.Map;
@@ -12,14 +11,16 @@ import java.util.Optional;
  * Interprets the annotation that aborts a rollout. As with {@link Promotions}, its value is the revision, a value that
  * predates the rollout is ignored, and a new one may add {@code @} and any text. Each value is handled once.
  */
-public final class Aborts {
+public final class AbortAnnotation {
     public static final String ANNOTATION = "time-coin.io/abort";
 
-    private Aborts() {}
+    private AbortAnnotation() {}
 
     /** Whether a rollout is in progress, paused or failed, so that masternodes may not run the stable revision. */
     public static boolean isAbortable(RolloutStatus rollout) {
-        return rollout.step() != RolloutStep.COMPLETE && rollout.step() != RolloutStep.ROLLED_BACK;
+        RolloutPhase phase = RolloutPhase.of(rollout);
+        return !(phase instanceof RolloutPhase.Complete
+                || phase instanceof RolloutPhase.RolledBack);
     }
 
     /** A value of the annotation that aborts this rollout. */

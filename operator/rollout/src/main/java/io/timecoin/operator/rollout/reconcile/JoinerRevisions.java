@@ -12,18 +12,26 @@ import java.util.stream.Stream;
  * Chooses the revision on which a joining masternode starts. That is the stable one, unless its pool is new. Then only
  * the rollout's revision has a template for it, and it counts as one of the canaries.
  */
-public final class Replacements {
-    private Replacements() {}
+public final class JoinerRevisions {
+    private JoinerRevisions() {}
 
     /** Returns the ID of the joiner's revision; empty while it cannot start. */
     public static Optional<String> revisionFor(ReconcileContext context, Masternode joiner) {
-        if (context.stableHasPool(joiner.pool())) {
+        if (context.history().stableHasPool(joiner.pool())) {
             return context.stable().map(Revision::id);
         }
         return context.active()
-                .filter(rollout -> rollout.strategy() != null && !context.isRollback())
+                .filter(_ -> startsJoiners(context.phase()))
                 .filter(_ -> !Promotions.isAwaited(context) || hasCanarySlot(context, joiner))
                 .map(RolloutStatus::revision);
+    }
+
+    private static boolean startsJoiners(RolloutPhase phase) {
+        return switch (phase) {
+            case RolloutPhase.Wave _, RolloutPhase.Hold _, RolloutPhase.FinalGate _ -> true;
+            case RolloutPhase.BeforeWaves _, RolloutPhase.RollingBack _, RolloutPhase.Ended _ ->
+                    false;
+        };
     }
 
     private static boolean hasCanarySlot(ReconcileContext context, Masternode joiner) {
@@ -46,15 +54,16 @@ public final class Replacements {
 
     /** Returns the joining masternodes that were started on a rollout's revision. */
     public static List<Masternode> onChange(ReconcileContext context) {
-        return Removals.replacements(context.input()).stream()
-                .filter(one -> !context.stableHasPool(one.pool()) && isOffStable(context, one))
+        return DroppedMasternodes.replacements(context.input()).stream()
+                .filter(one ->
+                        !context.history().stableHasPool(one.pool()) && isOffStable(context, one))
                 .toList();
     }
 
     /** Whether a removal has to wait, because the rollout does not let a replacement start yet. */
     public static boolean waitForRollout(ReconcileContext context) {
         return context.active().isPresent()
-                && Removals.replacements(context.input()).stream()
+                && DroppedMasternodes.replacements(context.input()).stream()
                         .anyMatch(one -> revisionFor(context, one).isEmpty());
     }
 

@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.operator.rollout.reconcile.Aborts;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -9,10 +9,10 @@ import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.Optional;
 
 /** Acts on the annotation that aborts a rollout (rollouts.md, Abort a rollout). */
-final class Abort {
-    private static final String CAUSE = "aborted by the annotation " + Aborts.ANNOTATION;
+final class AbortHandler {
+    private static final String CAUSE = "aborted by the annotation " + AbortAnnotation.ANNOTATION;
 
-    private Abort() {}
+    private AbortHandler() {}
 
     /** Turns the rollout into a rollback, or emits the refusal. The status then holds the result, not the annotation. */
     static void handle(ReconcileContext context) {
@@ -20,14 +20,15 @@ final class Abort {
         if (last.isEmpty()) {
             return;
         }
-        String value = context.input().annotations().get(Aborts.ANNOTATION);
+        String value = context.input().annotations().get(AbortAnnotation.ANNOTATION);
         context.change(next -> next.staleAbort(value));
-        if (value == null || !Aborts.isPending(last.get(), context.input().annotations())) {
+        if (value == null
+                || !AbortAnnotation.isPending(last.get(), context.input().annotations())) {
             return;
         }
         Optional<String> refusal =
                 Promotions.names(last.get(), value)
-                        ? Aborts.refusal(context.input().previous())
+                        ? AbortAnnotation.refusal(context.input().previous())
                         : Optional.of(
                                 "the revision of the last rollout is " + last.get().revision());
         refusal.ifPresentOrElse(
@@ -35,7 +36,7 @@ final class Abort {
                         context.emit(
                                 EventReason.ABORT_REFUSED,
                                 "%s: %s is ignored: %s"
-                                        .formatted(Aborts.ANNOTATION, value, reason)),
+                                        .formatted(AbortAnnotation.ANNOTATION, value, reason)),
                 () -> abort(context, last.get()));
     }
 
@@ -46,7 +47,7 @@ final class Abort {
         context.change(next ->
                 next.abortedAt(context.now())
                         .failure(rollout.abortedAt() == null ? cause : failure));
-        context.fail(rollout.revision());
+        context.changeHistory(history -> history.withFailed(rollout.revision()));
         if (!isRollingBack) {
             RolloutFailureHandler.beginRollback(context);
         }

@@ -1,0 +1,118 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
+import io.timecoin.crds.v1alpha1.status.RolloutRecord;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.RevisionFields;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What earlier rollouts have shown about revisions.
+ *
+ * @param stable the last revision that passed every gate on the whole network
+ * @param stableFields its fields. Those of an older release's are known once the spec names it
+ * @param failed the ID of the revision that failed and is not retried
+ * @param records the rollouts that ended, the latest first
+ */
+public record RevisionHistory(
+        Optional<Revision> stable,
+        RevisionFields stableFields,
+        Optional<String> failed,
+        List<RolloutRecord> records) {
+    public RevisionHistory {
+        records = List.copyOf(records);
+    }
+
+    /** Reads the stored status. */
+    static RevisionHistory of(ReconcileInput input) {
+        TimeNetworkStatus status = input.previous();
+        Optional<Revision> stable =
+                Optional.ofNullable(status.stable())
+                        .map(known -> Revision.of(known.revision(), known.image()));
+        RevisionFields fields =
+                Optional.ofNullable(status.stable())
+                        .map(RevisionFields::of)
+                        .filter(RevisionFields::isKnown)
+                        .or(() -> stable.map(known -> fieldsOf(known, input)))
+                        .orElse(RevisionFields.UNKNOWN);
+        return new RevisionHistory(
+                stable, fields, Optional.ofNullable(status.failedRevision()), status.history());
+    }
+
+    private static RevisionFields fieldsOf(Revision revision, ReconcileInput input) {
+        return revision.id().equals(input.desired().id())
+                ? RevisionFields.of(input.spec())
+                : RevisionFields.UNKNOWN;
+    }
+
+    /** Whether the revision with this ID is the stable one. */
+    public boolean isStable(String revision) {
+        return stable.filter(known -> known.id().equals(revision)).isPresent();
+    }
+
+    /** Whether the revision with this ID has failed. */
+    public boolean hasFailed(String revision) {
+        return failed.filter(revision::equals).isPresent();
+    }
+
+    /** Whether the stable revision has a template for this pool; assumed while its fields are unknown. */
+    public boolean stableHasPool(String pool) {
+        return !stableFields.isKnown() || stableFields.hasPool(pool);
+    }
+
+    /**
+     * Whether the spec goes back: to the stable revision, or to an image that ran before it. The earlier image must be
+     * the only change, or come with the settings that it ran with, so that no untested change travels with it.
+     */
+    boolean isRevert(ReconcileInput input) {
+        return isStable(input.desired().id())
+                || stable.filter(current -> isEarlier(input, current)).isPresent();
+    }
+
+    private boolean isEarlier(ReconcileInput input, Revision current) {
+        Revision desired = input.desired();
+        List<RolloutRecord> completed =
+                records.reversed().stream()
+                        .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE)
+                        .toList();
+        List<String> images = completed.stream().map(RolloutRecord::image).toList();
+        int first = images.indexOf(desired.image());
+        return first >= 0
+                && first < images.indexOf(current.image())
+                && (completed.stream().anyMatch(ended -> ended.revision().equals(desired.id()))
+                        || Revision.of(input.spec(), current.image()).id().equals(current.id()));
+    }
+
+    /** Returns the history after a rollout of this revision has completed. */
+    public RevisionHistory withStable(Revision next, ReconcileInput input) {
+        return new RevisionHistory(
+                Optional.of(next), fieldsOf(next, input), Optional.empty(), records);
+    }
+
+    public RevisionHistory withFailed(String revision) {
+        return new RevisionHistory(stable, stableFields, Optional.of(revision), records);
+    }
+
+    public RevisionHistory withoutFailed() {
+        return new RevisionHistory(stable, stableFields, Optional.empty(), records);
+    }
+
+    /** Adds a rollout that has ended, and keeps the latest {@code limit}. */
+    public RevisionHistory withRecord(RolloutRecord ended, int limit) {
+        return new RevisionHistory(
+                stable,
+                stableFields,
+                failed,
+                Stream.concat(Stream.of(ended), records.stream()).limit(limit).toList());
+    }
+
+    /** Replaces each record by its amended form. */
+    RevisionHistory amended(UnaryOperator<RolloutRecord> amendment) {
+        return new RevisionHistory(
+                stable, stableFields, failed, records.stream().map(amendment).toList());
+    }
+}
