@@ -48,13 +48,29 @@ class UpdateTest {
                 "/spec/masternodes/1/tier ~ Silver ~ spec.masternodes: tier of a pool cannot change: its collateral is on the chain; add a pool and shrink this one",
                 "/spec/masternodes/1/rewardAddress ~ TIME0111111111111111111111111111111111 ~ spec.masternodes: rewardAddress of a pool cannot change: its masternodes are registered on the chain with it; add a pool with the new address and shrink this one",
                 "/spec/masternodes/0/storage ~ {size: 10Gi, storageClassName: slow} ~ spec.masternodes: storageClassName of a pool cannot change: add a pool with the new class and shrink this one",
-                "/spec/masternodes/0/storage ~ {size: 10Gi} ~ spec.masternodes: storageClassName of a pool cannot change: add a pool with the new class and shrink this one",
-                "/spec/masternodes/0/storage ~ {size: 9Gi, storageClassName: fast} ~ spec.masternodes: storage size of a pool may grow, not shrink",
-                "/spec/masternodes/0/storage ~ {size: 10G, storageClassName: fast} ~ spec.masternodes: storage size of a pool may grow, not shrink"
+                "/spec/masternodes/0/storage ~ {size: 10Gi} ~ spec.masternodes: storageClassName of a pool cannot change: add a pool with the new class and shrink this one"
             })
     void refuses(String field, String value, String problem) {
         assertThat(problems(CHECKER.checkUpdate(old(), with(field, value))))
                 .containsExactly(problem);
+    }
+
+    /** The rules cannot see whether the claims have grown. */
+    @Test
+    void aStorageSizeCanBeTakenBack() {
+        assertThat(
+                        accepted(
+                                        CHECKER.checkUpdate(
+                                                old(),
+                                                with(
+                                                        "/spec/masternodes/0/storage",
+                                                        "{size: 9Gi, storageClassName: fast}")))
+                                .getSpec()
+                                .masternodes()
+                                .getFirst()
+                                .storage()
+                                .size())
+                .isEqualTo("9Gi");
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Configures the persistent volume of each masternode. */
 @ApiBlock
 public record StorageSpec(
-        @JsonPropertyDescription("Size of the volume. It can grow but not shrink.")
+        @JsonPropertyDescription("Size of the volume. A smaller value applies only to new volumes.")
                 @Default("10Gi")
                 @Pattern("^[1-9][0-9]{0,9}(Ki|Mi|Gi|Ti|k|M|G|T)?$")
                 @Size(max = 12)

@@ -83,11 +83,6 @@ import org.jspecify.annotations.Nullable;
                 "storageClassName of a pool cannot change: add a pool with the new class and shrink this one")
 @ValidationRule(
         value =
-                "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || quantity(p.storage.size).compareTo(quantity(o.storage.size)) >= 0))",
-        fieldPath = ".masternodes",
-        message = "storage size of a pool may grow, not shrink")
-@ValidationRule(
-        value =
                 "(self.rpc.service.type == 'LoadBalancer' || !has(self.rpc.service.loadBalancerSourceRanges)) && (self.p2p.service.type == 'LoadBalancer' || !has(self.p2p.service.loadBalancerSourceRanges))",
         message = "loadBalancerSourceRanges needs type LoadBalancer")
 @ValidationRule(

@@ -77,7 +77,13 @@ public record RolloutStatus(
         @JsonPropertyDescription("Masternodes that caused the failure, if it is specific to some.")
                 List<String> failedMasternodes,
         @JsonPropertyDescription("Masternodes that the rollout is waiting for.")
-                List<String> awaitedMasternodes) {
+                List<String> awaitedMasternodes,
+        @JsonPropertyDescription(
+                        "Excused masternodes whose Pod or host went away during the rollout. They keep the stable revision until the last wave.")
+                List<String> lostMasternodes,
+        @JsonPropertyDescription(
+                        "Hash of the restart requests, as of kubectl rollout restart or Reloader, that this rollout covers.")
+                @Nullable String restartRequest) {
 
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
@@ -91,6 +97,78 @@ public record RolloutStatus(
         failedMasternodes = failedMasternodes == null ? List.of() : List.copyOf(failedMasternodes);
         awaitedMasternodes =
                 awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
+        lostMasternodes = lostMasternodes == null ? List.of() : List.copyOf(lostMasternodes);
+    }
+
+    /** A rollout without lost masternodes or restart requests. */
+    public RolloutStatus(
+            String revision,
+            String image,
+            @Nullable String from,
+            @Nullable RolloutStrategy strategy,
+            RolloutStep step,
+            int wave,
+            int waves,
+            List<String> upgrading,
+            List<String> excused,
+            @Nullable String waitingFor,
+            int passes,
+            @Nullable Instant sampledAt,
+            @Nullable GateBaseline baseline,
+            long missedSlots,
+            @Nullable String failure,
+            Instant startedAt,
+            @Nullable Instant waveStartedAt,
+            @Nullable Instant deadlineAt,
+            @Nullable Instant pausedAt,
+            @Nullable Instant completedAt,
+            @Nullable Instant finalizedAt,
+            @Nullable String summary,
+            List<GateStatus> gates,
+            @Nullable HoldStatus hold,
+            @Nullable String stalePromotion,
+            List<String> changes,
+            @Nullable PreflightStatus preflight,
+            boolean onHaltedChain,
+            @Nullable Instant abortedAt,
+            @Nullable String staleAbort,
+            List<String> failedMasternodes,
+            List<String> awaitedMasternodes) {
+        this(
+                revision,
+                image,
+                from,
+                strategy,
+                step,
+                wave,
+                waves,
+                upgrading,
+                excused,
+                waitingFor,
+                passes,
+                sampledAt,
+                baseline,
+                missedSlots,
+                failure,
+                startedAt,
+                waveStartedAt,
+                deadlineAt,
+                pausedAt,
+                completedAt,
+                finalizedAt,
+                summary,
+                gates,
+                hold,
+                stalePromotion,
+                changes,
+                preflight,
+                onHaltedChain,
+                abortedAt,
+                staleAbort,
+                failedMasternodes,
+                awaitedMasternodes,
+                List.of(),
+                null);
     }
 
     /** A rollout without changes, a preflight or an abort. */
@@ -243,7 +321,9 @@ public record RolloutStatus(
                 .abortedAt(abortedAt)
                 .staleAbort(staleAbort)
                 .failedMasternodes(failedMasternodes)
-                .awaitedMasternodes(awaitedMasternodes);
+                .awaitedMasternodes(awaitedMasternodes)
+                .lostMasternodes(lostMasternodes)
+                .restartRequest(restartRequest);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -280,6 +360,8 @@ public record RolloutStatus(
         private @Nullable String staleAbort;
         private List<String> failedMasternodes = List.of();
         private List<String> awaitedMasternodes = List.of();
+        private List<String> lostMasternodes = List.of();
+        private @Nullable String restartRequest;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -433,6 +515,16 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder lostMasternodes(List<String> lostMasternodes) {
+            this.lostMasternodes = lostMasternodes;
+            return this;
+        }
+
+        public Builder restartRequest(@Nullable String restartRequest) {
+            this.restartRequest = restartRequest;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -466,7 +558,9 @@ public record RolloutStatus(
                     abortedAt,
                     staleAbort,
                     failedMasternodes,
-                    awaitedMasternodes);
+                    awaitedMasternodes,
+                    lostMasternodes,
+                    restartRequest);
         }
     }
 }

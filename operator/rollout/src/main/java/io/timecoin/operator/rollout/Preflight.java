@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the new image check the settings of each changed pool before the first wave (rollouts.md, Preflight). The platform
+ * Has the new image check the settings of each changed or restarting pool before the first wave (rollouts.md, Preflight). The platform
  * runs the checks that the stored status asks for, and reports their results in its observation.
  */
 public final class Preflight {
@@ -66,11 +66,10 @@ public final class Preflight {
     }
 
     private static Optional<Transition> start(ReconcileContext context) {
-        List<String> pools = changedPools(context);
+        List<String> pools = poolsToCheck(context);
         if (pools.isEmpty()
                 || context.input().preflight().isEmpty()
-                || context.stable().isEmpty()
-                || context.isRevert()) {
+                || context.stable().isEmpty()) {
             return Optional.empty();
         }
         context.change(next ->
@@ -79,10 +78,13 @@ public final class Preflight {
         return Optional.of(waitFor(context, pools));
     }
 
-    private static List<String> changedPools(ReconcileContext context) {
+    /** A way back has run before. A requested restart has not: it is there to pick up a changed Secret or ConfigMap. */
+    private static List<String> poolsToCheck(ReconcileContext context) {
         ReconcileInput input = context.input();
+        boolean isRevert = context.isRevert();
         return input.roster().all().stream()
-                .filter(one -> !one.hasTemplateOf(input.desired().id()))
+                .filter(one ->
+                        one.restart() || !(isRevert || one.hasTemplateOf(input.desired().id())))
                 .filter(one -> Roster.isWanted(input.spec(), one))
                 .map(Masternode::pool)
                 .distinct()

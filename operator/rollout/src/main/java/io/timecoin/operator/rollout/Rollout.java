@@ -81,11 +81,13 @@ public final class Rollout {
         if (context.active().isPresent()) {
             context.change(next -> next.missedSlots(missedSlots(context)));
         }
+        RestartRequests.adopt(context);
         AbortHandler.handle(context);
         if (context.isPaused()) {
             return PausedRollout.hold(context);
         }
         if (context.active().isEmpty()) {
+            RestartRequests.retryAfterFailure(context);
             if (!context.isRolloutDue()) {
                 return LateCompletion.of(context).orElseGet(() -> RolloutEnd.settle(context));
             }
@@ -97,7 +99,9 @@ public final class Rollout {
         }
         PausedRollout.resume(context);
         CanaryHold.checkAnnotation(context);
-        return isSuperseded(context) ? RolloutStart.supersede(context) : new Transition.Evaluate();
+        return isSuperseded(context)
+                ? RolloutStart.supersede(context, "the spec changed")
+                : RestartRequests.duringRollout(context);
     }
 
     /** An abort is carried through if the spec asks for its result, or for a change that is paused. */
@@ -126,6 +130,7 @@ public final class Rollout {
     }
 
     private static Transition evaluate(ReconcileContext context) {
+        LostMasternodes.update(context);
         return switch (context.phase()) {
             case RolloutPhase.BeforeWaves _ -> RolloutStart.decideStrategy(context);
             case RolloutPhase.Wave _, RolloutPhase.Hold _ ->

@@ -83,8 +83,11 @@ final class RolloutFailureHandler {
     static void beginRollback(ReconcileContext context) {
         RolloutStrategy strategy =
                 context.input().isHalted() ? RolloutStrategy.ALL_AT_ONCE : RolloutStrategy.PARALLEL;
+        List<String> excused =
+                LostMasternodes.excusedFromRollback(context, context.rollout().orElseThrow());
         context.change(next ->
                 next.step(RolloutStep.ROLLING_BACK)
+                        .excused(excused)
                         .strategy(strategy)
                         .wave(0)
                         .waves(0)

@@ -49,7 +49,17 @@ final class RolloutStart {
     private RolloutStart() {}
 
     static Transition begin(ReconcileContext context) {
-        return begin(context, one -> !isFailedCanary(context, one));
+        return begin(
+                context, one -> !isFailedCanary(context, one) && !hasFailedRestart(context, one));
+    }
+
+    /** Nor is one that a restart broke, or the next restart would go on to the others. */
+    private static boolean hasFailedRestart(ReconcileContext context, Masternode masternode) {
+        return context.isRevert()
+                && context.rollout()
+                        .filter(last -> last.revision().equals(context.input().desired().id()))
+                        .filter(last -> last.failedMasternodes().contains(masternode.name()))
+                        .isPresent();
     }
 
     /** A masternode that the last rollout broke is not excused, or an edit that does not fix it would pass. */
@@ -65,10 +75,10 @@ final class RolloutStart {
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
-    static Transition supersede(ReconcileContext context) {
+    static Transition supersede(ReconcileContext context, String cause) {
         RolloutStatus old = context.current();
         String desired = context.input().desired().image();
-        String failure = old.failure() == null ? "the spec changed" : old.failure();
+        String failure = old.failure() == null ? cause : old.failure();
         context.record(
                 RolloutEnd.record(
                         context,
@@ -94,6 +104,7 @@ final class RolloutStart {
                         .from(context.stable().map(Revision::image).orElse(null))
                         .stalePromotion(context.input().annotations().get(Promotions.ANNOTATION))
                         .staleAbort(context.input().annotations().get(AbortAnnotation.ANNOTATION))
+                        .restartRequest(context.input().workloads().restartRequest().orElse(null))
                         .changes(changes(context))
                         .excused(
                                 context.network().masternodes(context.network()::isDown).stream()
@@ -124,7 +135,10 @@ final class RolloutStart {
         }
         if (needsNoBlocks) {
             Preflight.skip(context, "the chain has halted");
-            context.change(next -> next.excused(List.of()).onHaltedChain(!isFirstStart(context)));
+            context.change(next ->
+                    next.excused(List.of())
+                            .lostMasternodes(List.of())
+                            .onHaltedChain(!isFirstStart(context)));
         } else {
             Optional<Transition> preflight = Preflight.evaluate(context);
             if (preflight.isPresent()) {

@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * <ol>
  *   <li>Without a wave, it plans the next one and records it in the status. Only a later reconcile, which finds it
  *       stored, acts on it. If no masternode is left, the final gate follows.
- *   <li>With a stored wave, it assigns the revision to the wave's masternodes, as far as the quorum allows.
+ *   <li>With a stored wave, it assigns the revision to the wave's masternodes, as far as the quorum allows and their Pods can start.
  *   <li>Once all are assigned, it evaluates the gates. If they pass, the next wave or a {@link CanaryHold} begins.
  *   <li>The rollout fails on a permanent gate failure, an expired deadline, or a minute without a quorum.
  *   <li>The removal of a dropped voter goes before the waves and the final gate: {@link RemovalPrecedence}.
@@ -156,13 +156,38 @@ final class Waves {
             return new Transition.Evaluate();
         }
         if (!pending.isEmpty()) {
-            return assign(context, pending);
+            List<Masternode> startable =
+                    pending.stream()
+                            .filter(one ->
+                                    context.network().isDown(one)
+                                            || missingObject(context, one).isEmpty())
+                            .toList();
+            return startable.isEmpty()
+                    ? waitForObject(context, pending.getFirst())
+                    : assign(context, startable);
         }
         wave.stream()
                 .filter(one -> one.isAssigned(target))
                 .forEach(one -> unblock(context, one, target));
         Transition next = evaluateGates(context);
         CanaryHold.reason(context).ifPresent(context::waitReason);
+        return next;
+    }
+
+    /** Returns what the masternode's Pod could not start without, on the target revision. */
+    private static Optional<String> missingObject(ReconcileContext context, Masternode masternode) {
+        return Optional.ofNullable(
+                context.input().workloads().missingObjects().get(masternode.pool()));
+    }
+
+    private static Transition waitForObject(ReconcileContext context, Masternode masternode) {
+        String message =
+                "%s does not exist, and %s could not start without it; create it, or change the spec"
+                        .formatted(
+                                missingObject(context, masternode).orElseThrow(),
+                                masternode.name());
+        Transition next = waitForOthers(context, Obstacle.of(message, masternode.name()));
+        context.waitReason(WaitReason.OBJECT_MISSING);
         return next;
     }
 

@@ -17,6 +17,23 @@ public sealed interface ContainerState {
             return reason.startsWith(CRASH_LOOP);
         }
 
+        /** Whether it waits to start again after it has ended. */
+        public boolean hasCrashed() {
+            return isCrashLoop() || name().equals(RESTARTING);
+        }
+
+        /** Whether its image or an object that it needs is missing, which another revision may correct. */
+        public boolean cannotStart() {
+            return switch (name()) {
+                case "CreateContainerConfigError",
+                        "ErrImagePull",
+                        "ImagePullBackOff",
+                        "InvalidImageName" ->
+                        true;
+                default -> false;
+            };
+        }
+
         /** Returns the Kubernetes reason without the details. */
         public String name() {
             int colon = reason.indexOf(':');
@@ -46,4 +63,7 @@ public sealed interface ContainerState {
 
     /** The reason of a container that crashes repeatedly. */
     String CRASH_LOOP = "CrashLoopBackOff";
+
+    /** The reason of a container that has just ended, and is not in its back-off yet. */
+    String RESTARTING = "Restarting";
 }

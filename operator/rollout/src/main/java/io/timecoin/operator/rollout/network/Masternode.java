@@ -127,6 +127,24 @@ public record Masternode(
                 && instance.filter(last -> last.restarts() >= CRASH_LOOP_RESTARTS).isPresent();
     }
 
+    /** Whether its Pod, process or host has gone away, as opposed to a node that crashes, hangs or misbehaves. */
+    public boolean isGone() {
+        return switch (container) {
+            case ContainerState.Running _ -> false;
+            case ContainerState.Waiting waiting -> !waiting.hasCrashed();
+            case ContainerState.Stopped _, ContainerState.Refused _ -> true;
+        };
+    }
+
+    /** Whether its revision keeps its Pod from starting, so that waiting may not bring it back. */
+    public boolean cannotStart() {
+        return switch (container) {
+            case ContainerState.Waiting waiting -> waiting.cannotStart();
+            case ContainerState.Refused _ -> true;
+            case ContainerState.Running _, ContainerState.Stopped _ -> false;
+        };
+    }
+
     /** Whether its instance runs a revision other than the assigned one, and so is being replaced. */
     boolean isChanging() {
         return instance.isPresent() && assigned.filter(this::runs).isEmpty();

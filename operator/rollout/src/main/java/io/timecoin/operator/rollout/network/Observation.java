@@ -18,7 +18,8 @@ public record Observation(
         List<Masternode> masternodes,
         RegistrationState registrations,
         Instant at,
-        Optional<Map<String, PreflightResult>> preflight) {
+        Optional<Map<String, PreflightResult>> preflight,
+        Workloads workloads) {
     public Observation {
         masternodes = List.copyOf(masternodes);
         preflight = preflight.map(Map::copyOf);
@@ -26,12 +27,16 @@ public record Observation(
 
     /** Creates an observation without a preflight. */
     public Observation(List<Masternode> masternodes, RegistrationState registrations, Instant at) {
-        this(masternodes, registrations, at, Optional.empty());
+        this(masternodes, registrations, at, Optional.empty(), Workloads.NONE);
     }
 
     /** Returns a copy with the results of the preflight; none while no check runs or has ended. */
     public Observation withPreflight(Map<String, PreflightResult> byPool) {
-        return new Observation(masternodes, registrations, at, Optional.of(byPool));
+        return new Observation(masternodes, registrations, at, Optional.of(byPool), workloads);
+    }
+
+    public Observation withWorkloads(Workloads found) {
+        return new Observation(masternodes, registrations, at, preflight, found);
     }
 
     /** Returns a copy in which these masternodes are hibernated. */
@@ -42,7 +47,8 @@ public record Observation(
                         .toList(),
                 registrations,
                 at,
-                preflight);
+                preflight,
+                workloads);
     }
 
     /** Creates an observation for a platform that cannot scale. */

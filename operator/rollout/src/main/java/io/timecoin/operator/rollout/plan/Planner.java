@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>The quorum. A wave stops min(maxUnavailable, max(1, budget − reserve)) live voters, and none without budget.
- *       Masternodes whose replacement costs the quorum nothing go first, and do not count.
+ *       Masternodes whose replacement costs the quorum nothing go first, and do not count; those that went away meanwhile go last.
  *   <li>The canaries. Until they are upgraded, a wave reaches no more masternodes that may vote than are missing, apart
  *       from those that are down. Masternodes that already run an earlier change are taken before any other.
  *   <li>The clients of the RPC nodes: {@link RpcQueue}.
@@ -60,9 +60,15 @@ public final class Planner {
                         ? 0
                         : canaries.missing(limits.canary());
         scope.outdated(network).stream()
-                .filter(one -> !RpcQueue.servesClients(one))
+                .filter(one -> !RpcQueue.servesClients(one) && !isDeferred(one))
                 .sorted(Comparator.comparing(Masternode::tier))
                 .forEach(one -> queueOf(one, isFree.test(one)).add(one));
+    }
+
+    private boolean isDeferred(Masternode masternode) {
+        return scope.deferred().contains(masternode.name())
+                && !masternode.cannotStart()
+                && !RpcQueue.servesClients(masternode);
     }
 
     private List<Masternode> queueOf(Masternode masternode, boolean isFree) {
@@ -116,6 +122,12 @@ public final class Planner {
                 waves.add(wave);
             }
         }
+        List<String> last = new ArrayList<>(waves.removeLast());
+        scope.outdated(network).stream()
+                .filter(this::isDeferred)
+                .map(Masternode::name)
+                .forEach(last::add);
+        waves.add(List.copyOf(last));
         return waves;
     }
 

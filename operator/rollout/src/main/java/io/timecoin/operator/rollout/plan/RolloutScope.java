@@ -13,6 +13,7 @@ import java.util.Set;
  * @param stable the ID of the last revision that completed
  * @param skipped masternodes that keep their revision
  * @param excused masternodes that were down when the rollout began
+ * @param deferred masternodes that went away during the rollout, and keep their revision until the last wave
  * @param joiningCanaries how many masternodes run a change and are not registered yet
  * @param leavingSeats how many live voters count as down, because the chain may release them at any time
  */
@@ -21,17 +22,19 @@ public record RolloutScope(
         Optional<String> stable,
         Set<String> skipped,
         Set<String> excused,
+        Set<String> deferred,
         int joiningCanaries,
         int leavingSeats) {
 
     public RolloutScope {
         skipped = Set.copyOf(skipped);
         excused = Set.copyOf(excused);
+        deferred = Set.copyOf(deferred);
     }
 
     /** Returns the scope that moves every masternode to a revision, while none joins or leaves. */
     public static RolloutScope of(String target) {
-        return new RolloutScope(target, Optional.empty(), Set.of(), Set.of(), 0, 0);
+        return new RolloutScope(target, Optional.empty(), Set.of(), Set.of(), Set.of(), 0, 0);
     }
 
     /** Returns the masternodes that have yet to be restarted. */

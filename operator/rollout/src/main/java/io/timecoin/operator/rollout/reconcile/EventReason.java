@@ -12,6 +12,8 @@ public enum EventReason {
     WAVE_STARTED("WaveStarted", false),
     /** The masternodes of a wave passed every gate. */
     WAVE_PASSED("WavePassed", false),
+    /** The Pod or host of a masternode that the rollout has not touched is gone. */
+    MASTERNODE_LOST("MasternodeLost", true),
     /** The canaries have passed, and the rollout holds. */
     ROLLOUT_HELD("RolloutHeld", false),
     /** The rollout continues after its hold. */

@@ -23,6 +23,7 @@ import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Roster;
+import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ public record ReconcileInput(
         TimeNetworkStatus previous,
         Optional<HibernationStatus> hibernation,
         Optional<Map<String, PreflightResult>> preflight,
+        Workloads workloads,
         Map<String, String> annotations,
         Instant now) {
     /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
@@ -94,6 +96,7 @@ public record ReconcileInput(
                 previous,
                 hibernation,
                 seen.preflight(),
+                seen.workloads(),
                 Map.copyOf(requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of())),
                 now);
     }
@@ -160,6 +163,7 @@ public record ReconcileInput(
                 previous,
                 hibernation,
                 preflight,
+                workloads,
                 annotations,
                 now);
     }

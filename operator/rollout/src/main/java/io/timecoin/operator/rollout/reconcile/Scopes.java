@@ -43,12 +43,24 @@ public final class Scopes {
                     .filter(one -> stable.filter(one::hasTemplateOf).isPresent())
                     .forEach(one -> skipped.add(one.name()));
         }
+        if (context.active().isPresent() && context.isRollback()) {
+            // Their restart has had no preflight, or may be what has failed.
+            context.network()
+                    .masternodes(one -> one.restart() && one.hasTemplateOf(target))
+                    .forEach(one -> skipped.add(one.name()));
+        }
+        Set<String> deferred =
+                context.active()
+                        .filter(rollout -> rollout.revision().equals(target))
+                        .map(rollout -> Set.copyOf(rollout.lostMasternodes()))
+                        .orElse(Set.of());
         boolean returnsToStable = stable.equals(Optional.of(target));
         return new RolloutScope(
                 target,
                 stable,
                 skipped,
                 Set.copyOf(excused),
+                deferred,
                 JoinerRevisions.onChange(context).size(),
                 leavingSeats(context, returnsToStable || JoinerRevisions.waitForRollout(context)));
     }

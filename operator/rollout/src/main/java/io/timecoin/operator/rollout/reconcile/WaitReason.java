@@ -16,6 +16,8 @@ public enum WaitReason {
     MASTERNODES_DOWN,
     /** The chain had halted before the rollout, and lacks voters that no rollout brings back. */
     QUORUM_LOST,
+    /** The next Pod needs a ConfigMap, Secret or claim that does not exist. */
+    OBJECT_MISSING,
     /** A container does not appear to run a masternode. */
     NOT_A_MASTERNODE
 }

@@ -89,6 +89,12 @@ public enum ConditionReason {
     RESTORING("Restoring"),
     /** Volumes are being expanded. */
     VOLUMES_GROWING("VolumesGrowing"),
+    /** A claim is larger than the spec asks for, and cannot shrink. */
+    VOLUMES_LARGER("VolumesLarger"),
+    /** A rollout waits for a ConfigMap, Secret or claim that its Pods need. */
+    OBJECT_MISSING("ObjectMissing"),
+    /** The Pod of a backup is refused or unschedulable. */
+    BACKUP_BLOCKED("BackupBlocked"),
     /** A volume cannot be expanded. */
     VOLUME_GROWTH_REFUSED("VolumeGrowthRefused"),
     /** A masternode's volume was lost or replaced. */

@@ -71,6 +71,7 @@ final class RolloutCondition {
                         case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;
                         case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
+                        case OBJECT_MISSING -> ConditionReason.OBJECT_MISSING;
                         case NOT_A_MASTERNODE -> ConditionReason.NOT_A_MASTERNODE;
                     };
             case RolloutPhase.Paused _ -> ConditionReason.PAUSED;

@@ -49,6 +49,7 @@ final class EditSequence {
             List.of(Behaviour.CRASHES, Behaviour.CANNOT_HANDSHAKE, Behaviour.WRONG_NETWORK);
 
     private final Random random;
+    private final Random cluster;
     private final Scenario scenario;
     private final FakeNetwork network;
     private final RolloutProperties properties;
@@ -60,6 +61,7 @@ final class EditSequence {
 
     EditSequence(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
+        cluster = new Random(new SplittableRandom(~seed).nextLong());
         scenario = Scenario.fresh(initialSpec()).comparingTemplates();
         network = scenario.network;
         properties = new RolloutProperties(scenario);
@@ -106,10 +108,14 @@ final class EditSequence {
                         : new PreflightResult.Passed());
     }
 
-    void run() {
+    /** @param withClusterEvents whether other tools also restart masternodes and prune ConfigMaps */
+    void run(boolean withClusterEvents) {
         try {
             for (int i = 0; i < STEPS; i++) {
                 step();
+                if (withClusterEvents) {
+                    clusterEvent();
+                }
                 pass(
                         Duration.ofSeconds(
                                 random.nextInt(3) == 0 ? random.nextInt(50) : random.nextInt(14)));
@@ -152,6 +158,30 @@ final class EditSequence {
                             "restartAt",
                             tree -> tree.withObject("/rollout").put("restartAt", "r" + edits));
             default -> planAndEdit();
+        }
+    }
+
+    private void clusterEvent() {
+        switch (cluster.nextInt(8)) {
+            case 0 -> {
+                note("a restart");
+                network.nodes().stream()
+                        .filter(node -> !node.stopped && cluster.nextBoolean())
+                        .forEach(node -> network.wantRestart(node.name));
+            }
+            case 1 -> {
+                String revision =
+                        cluster.nextBoolean()
+                                ? Objects.requireNonNull(scenario.status().stable()).revision()
+                                : Revision.of(scenario.spec()).id();
+                note("pruning of " + revision);
+                scenario.operator.pruned.add(revision);
+            }
+            case 2, 3 -> {
+                pass(Duration.ofSeconds(cluster.nextInt(8)));
+                failOrRepairHost();
+            }
+            default -> {}
         }
     }
 
@@ -247,6 +277,7 @@ final class EditSequence {
         if (node.hostBroken || network.live() > network.quorum().votes()) {
             note((node.hostBroken ? "repair of " : "failure of ") + node.name);
             network.breakHost(node.name, !node.hostBroken);
+            properties.hostChanged(node);
         }
     }
 
@@ -297,7 +328,7 @@ final class EditSequence {
         if (!isAtRest
                 || !isTrue(ConditionType.SCALED)
                 || scenario.spec().rollout().paused()
-                || network.nodes().stream().anyMatch(node -> node.hostBroken)
+                || network.nodes().stream().anyMatch(node -> node.hostBroken || node.restartWanted)
                 || scenario.status().members().stream().anyMatch(member -> !member.ready())) {
             return;
         }
@@ -362,7 +393,10 @@ final class EditSequence {
                 message(ConditionType.ROLLOUT_COMPLETE)
                         + message(ConditionType.SCALED)
                         + message(ConditionType.READY);
-        if (advice.contains("rollout.paused")) {
+        if (advice.contains("create it")) {
+            note("the ConfigMaps return");
+            scenario.operator.pruned.clear();
+        } else if (advice.contains("rollout.paused")) {
             edit("paused", tree -> tree.withObject("/rollout").put("paused", false));
         } else if (advice.contains("timenet promote")) {
             promote();
@@ -404,6 +438,7 @@ final class EditSequence {
                 network.names().stream().filter(network::isBroken).filter(which).toList()) {
             note("repair of " + name);
             network.breakHost(name, false);
+            properties.hostChanged(network.node(name));
         }
     }
 

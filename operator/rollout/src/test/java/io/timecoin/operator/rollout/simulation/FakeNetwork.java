@@ -186,6 +186,16 @@ public final class FakeNetwork {
     /** Requests a restart without a revision change. */
     public void wantRestart(String name) {
         node(name).restartWanted = true;
+        node(name).restartRequests++;
+    }
+
+    /** Identifies the requests so far, as a hash of them does on a cluster. */
+    String restartRequest() {
+        return nodes.values().stream()
+                .filter(node -> node.restartRequests > 0)
+                .map(node -> node.name + node.restartRequests)
+                .toList()
+                .toString();
     }
 
     /** Marks these revisions as equivalent for this pool. */

@@ -33,6 +33,7 @@ final class FakeNode {
     boolean imageMissing;
     boolean hostBroken;
     boolean restartWanted;
+    int restartRequests;
     boolean needed;
     boolean waitsToStop;
     long height;

@@ -12,16 +12,21 @@ import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +43,10 @@ public final class FakeOperator {
     private String storedJson = write(TimeNetworkStatus.builder().build());
     private TimeNetworkStatus stored = parse(storedJson);
     private int storedVersion;
+
+    /** The revisions whose ConfigMap has been deleted. */
+    final Set<String> pruned = new TreeSet<>();
+
     private Optional<Function<String, Optional<PreflightResult>>> preflight = Optional.empty();
     private final List<RolloutEvent> events = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
@@ -62,12 +71,34 @@ public final class FakeOperator {
     }
 
     public Read read() {
-        Observation observed = network.observeThoseOf(owner);
+        Observation observed =
+                network.observeThoseOf(owner)
+                        .withWorkloads(
+                                new Workloads(
+                                        preflight.map(_ -> network.restartRequest()),
+                                        missingObjects()));
         return new Read(
                 stored,
                 storedVersion,
                 preflight.map(this::results).map(observed::withPreflight).orElse(observed),
                 network.now());
+    }
+
+    /** Every pool of a revision needs a ConfigMap that is named after it. */
+    private Map<String, String> missingObjects() {
+        RolloutStatus rollout = stored.rollout();
+        if (rollout == null) {
+            return Map.of();
+        }
+        String target =
+                RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack
+                        ? Objects.requireNonNull(stored.stable()).revision()
+                        : rollout.revision();
+        Map<String, String> missing = new TreeMap<>();
+        if (pruned.contains(target)) {
+            network.nodes().forEach(node -> missing.put(node.pool, "ConfigMap settings-" + target));
+        }
+        return missing;
     }
 
     private Map<String, PreflightResult> results(
@@ -103,6 +134,9 @@ public final class FakeOperator {
             actions.add(action);
             switch (action) {
                 case Action.Assign(String name, String revision, boolean atOnce) -> {
+                    if (pruned.contains(revision) && network.isLive(owner + name)) {
+                        violations.add(name + " was stopped for a template that cannot start");
+                    }
                     if (network.isMember(owner + name)) {
                         check(read.status().rollout(), name);
                     } else if (!isInWave(read, name)) {

@@ -19,13 +19,13 @@ class GeneratedEditsTest {
     @ParameterizedTest
     @MethodSource("sequences")
     void thePropertiesHold(int seed) {
-        new EditSequence(seed).run();
+        new EditSequence(seed).run(seed % 2 == 1);
     }
 
     /** Each found a wait that named nothing to do, or one canary too many. */
     @ParameterizedTest
     @ValueSource(ints = {3, 28, 668, 747, 1131, 3434})
     void theyHoldForSequencesThatFoundAFault(int seed) {
-        new EditSequence(seed).run();
+        new EditSequence(seed).run(false);
     }
 }

@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.Optional;
@@ -111,6 +112,47 @@ class PreflightTest {
         scenario.upgrade(FOUR.image(), Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(scenario.rollout().preflight()).isNull();
+    }
+
+    @Test
+    void aRequestedRestartIsCheckedFirstAndANewOneRetries() {
+        Scenario scenario = checkedBy(Optional.of(REFUSED));
+        scenario.network.names().forEach(scenario.network::wantRestart);
+        scenario.runUntil(RolloutStep.FAILED);
+        scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Passed()));
+        scenario.run(Duration.ofMinutes(1));
+        assertThat(scenario.network.names()).allMatch(name -> scenario.network.starts(name) == 1);
+
+        scenario.network.names().forEach(scenario.network::wantRestart);
+        scenario.runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.network.names()).allMatch(name -> scenario.network.starts(name) == 2);
+    }
+
+    @Test
+    void aRestartThatIsRequestedDuringTheWavesIsCheckedToo() {
+        Scenario scenario = checkedBy(Optional.of(new PreflightResult.Passed()));
+        scenario.upgrade(NEW, Behaviour.GOOD).runUntilWave(1);
+        scenario.operator.runPreflights(_ -> Optional.of(REFUSED));
+
+        scenario.network.wantRestart("gold-0");
+        scenario.run(Duration.ofMinutes(2));
+
+        assertThat(scenario.rollout().failure()).contains("preflight");
+        assertThat(scenario.network.starts("gold-0")).isOne();
+    }
+
+    @Test
+    void aRestartDoesNotBringAnAbortedChangeBack() {
+        Scenario scenario = checkedBy(Optional.of(new PreflightResult.Passed()));
+        scenario.upgrade(NEW, Behaviour.GOOD).runUntilWave(1);
+        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision())
+                .runUntil(RolloutStep.ROLLED_BACK);
+
+        scenario.network.wantRestart("gold-0");
+        scenario.run(Duration.ofMinutes(1));
+
+        assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.ROLLED_BACK);
     }
 
     private static Scenario checkedBy(Optional<PreflightResult> result) {

@@ -6,7 +6,10 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.simulation.FakeRevisions.Template;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +22,11 @@ import java.util.Set;
 
 /** Checks what holds for every reconcile, whatever is edited. It judges by the templates that the masternodes run. */
 final class RolloutProperties {
-    private record Before(Optional<Template> template, boolean wasLive, boolean wasStarted) {}
+    private record Before(
+            Optional<Template> template,
+            boolean wasLive,
+            boolean wasStarted,
+            boolean wantedRestart) {}
 
     private final Scenario scenario;
     private final FakeNetwork network;
@@ -29,6 +36,12 @@ final class RolloutProperties {
 
     /** Masternodes that got an unreleased change while they were down. */
     private final Set<String> excepted = new HashSet<>();
+
+    /** Masternodes whose host is down, and failed while they ran the stable revision. */
+    private final Set<String> lostOnStable = new HashSet<>();
+
+    /** The restart requests at the end of the last preflight that passed. */
+    private String checkedRequest = "";
 
     private final List<String> restarts = new ArrayList<>();
 
@@ -48,6 +61,20 @@ final class RolloutProperties {
         network.nodes().forEach(node -> release(node.assigned));
     }
 
+    /** Notes that a host has failed or come back. */
+    void hostChanged(FakeNode node) {
+        boolean isUntouched =
+                scenario.revisions
+                                .assignedTo(node)
+                                .equals(scenario.revisions.of(stable(), node.pool))
+                        && !scenario.rollout().upgrading().contains(node.name);
+        if (node.hostBroken && isUntouched) {
+            lostOnStable.add(node.name);
+        } else {
+            lostOnStable.remove(node.name);
+        }
+    }
+
     /** The masternodes that were assigned another revision, in order. */
     List<String> restarts() {
         return restarts;
@@ -62,11 +89,21 @@ final class RolloutProperties {
                     new Before(
                             scenario.revisions.assignedTo(node),
                             node.isSynced(network.now()),
-                            !node.assigned.isEmpty()));
+                            !node.assigned.isEmpty(),
+                            node.restartWanted));
         }
         RolloutStep step = scenario.rollout().step();
 
-        List<Action> actions = scenario.reconcile().actions();
+        Decision decision = scenario.reconcile();
+        List<Action> actions = decision.actions();
+        for (RolloutEvent event : decision.events()) {
+            if (event.reason() == EventReason.PREFLIGHT_PASSED) {
+                checkedRequest = network.restartRequest();
+            } else if (event.reason() == EventReason.ROLLOUT_FAILED
+                    || event.reason() == EventReason.ROLLBACK_FAILED) {
+                noLostHostIsBlamed(event.message());
+            }
+        }
 
         release(stable());
         if (scenario.rollout().strategy() == RolloutStrategy.ALL_AT_ONCE) {
@@ -94,12 +131,33 @@ final class RolloutProperties {
         if (!before.wasStarted() || (assign.atOnce() && next.equals(before.template()))) {
             return;
         }
+        if (before.wantedRestart() && next.equals(before.template())) {
+            aRestartIsCheckedFirst(assign);
+            return;
+        }
         assertThat(next)
                 .as("%s restarts, so its template changed", assign.masternode())
                 .isNotEqualTo(before.template());
         restarts.add(assign.masternode());
         if (!before.wasLive()) {
             excepted.add(assign.masternode());
+        }
+    }
+
+    private void aRestartIsCheckedFirst(Action.Assign assign) {
+        if (scenario.rollout().strategy() != RolloutStrategy.ALL_AT_ONCE
+                && isWanted(assign.masternode())) {
+            assertThat(checkedRequest)
+                    .as("the request that was checked before %s", assign)
+                    .isEqualTo(network.restartRequest());
+        }
+    }
+
+    private void noLostHostIsBlamed(String failure) {
+        if (scenario.rollout().strategy() != RolloutStrategy.ALL_AT_ONCE) {
+            for (String name : lostOnStable) {
+                assertThat(failure).doesNotContain("version: " + name + " ");
+            }
         }
     }
 

@@ -1,0 +1,94 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Excuses the masternodes that go away for a cause that cannot be the rollout's, because they run the stable revision (rollouts.md, When it
+ * fails). They count as down, so the waves continue only as far as the quorum allows.
+ */
+final class LostMasternodes {
+    private LostMasternodes() {}
+
+    /** Excuses those whose Pod or host has gone, and gates again those that are back or crash. */
+    static void update(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        if (context.stable().isEmpty()
+                || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
+            return;
+        }
+        List<String> back =
+                rollout.lostMasternodes().stream()
+                        .filter(name -> !isStillAway(context, name))
+                        .toList();
+        List<String> gone =
+                downOnStable(context, rollout)
+                        .filter(Masternode::isGone)
+                        .map(Masternode::name)
+                        .toList();
+        if (back.isEmpty() && gone.isEmpty()) {
+            return;
+        }
+        context.change(next ->
+                next.lostMasternodes(updated(rollout.lostMasternodes(), back, gone))
+                        .excused(updated(rollout.excused(), back, gone))
+                        .upgrading(updated(rollout.upgrading(), gone, List.of())));
+        if (!gone.isEmpty()) {
+            context.emit(
+                    EventReason.MASTERNODE_LOST,
+                    "the Pod or host of %s is gone, which the change cannot have caused; %s"
+                            .formatted(
+                                    MessageText.abbreviate(gone),
+                                    QuorumBudget.describe(context.network())));
+        }
+    }
+
+    /** Returns whom a rollback that begins now excuses. It need not touch those on the stable revision, so it does not wait for them. */
+    static List<String> excusedFromRollback(ReconcileContext context, RolloutStatus rollout) {
+        return updated(
+                rollout.excused(),
+                List.of(),
+                downOnStable(context, rollout).map(Masternode::name).toList());
+    }
+
+    private static Stream<Masternode> downOnStable(
+            ReconcileContext context, RolloutStatus rollout) {
+        return context.network().masternodes(context.network()::isDown).stream()
+                .filter(one ->
+                        context.stable()
+                                .filter(stable -> one.hasTemplateOf(stable.id()))
+                                .isPresent())
+                .filter(one ->
+                        !rollout.excused().contains(one.name()) && !mayBeRestarting(rollout, one));
+    }
+
+    /** A wave has a deadline from its first restart on, which the observed StatefulSets may not show yet. */
+    private static boolean mayBeRestarting(RolloutStatus rollout, Masternode masternode) {
+        boolean isOutdated =
+                !masternode.isAssigned(rollout.revision())
+                        && !(RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack);
+        return rollout.upgrading().contains(masternode.name())
+                && (rollout.deadlineAt() != null || !isOutdated);
+    }
+
+    private static boolean isStillAway(ReconcileContext context, String name) {
+        return context.network()
+                .find(name)
+                .filter(one -> !context.network().isLive(one) && !one.isInCrashLoop())
+                .isPresent();
+    }
+
+    private static List<String> updated(
+            List<String> names, List<String> removed, List<String> added) {
+        return Stream.concat(names.stream().filter(name -> !removed.contains(name)), added.stream())
+                .toList();
+    }
+}

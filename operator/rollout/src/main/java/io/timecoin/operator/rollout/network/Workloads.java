@@ -1,0 +1,19 @@
+package io.timecoin.operator.rollout.network;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a platform knows about the masternodes' Pod templates, beyond their revisions.
+ *
+ * @param restartRequest changes whenever somebody asks for a restart; empty on a platform that has no such requests
+ * @param missingObjects by pool, an object that its Pods need on the target revision and that does not exist, such as {@code ConfigMap settings}
+ */
+public record Workloads(Optional<String> restartRequest, Map<String, String> missingObjects) {
+    /** The findings of a platform that has none. */
+    public static final Workloads NONE = new Workloads(Optional.empty(), Map.of());
+
+    public Workloads {
+        missingObjects = Map.copyOf(missingObjects);
+    }
+}
