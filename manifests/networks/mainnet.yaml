@@ -53,6 +53,8 @@ spec:
   backup: {schedule: "0 3 * * *", claimName: mainnet-backups, keep: 7}
   rollout:
     canary: 1
+    # Waves leave one voter to spare, so that a failure during an upgrade does not halt the chain.
+    reserve: 1
     progressDeadline: 30m
   p2p:
     service: {type: LoadBalancer}

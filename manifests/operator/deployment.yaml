@@ -11,6 +11,8 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: time-operator}
+      # Without it, the emptyDir keeps the cluster autoscaler from removing the host.
+      annotations: {cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp}
     spec:
       serviceAccountName: time-operator
       securityContext:

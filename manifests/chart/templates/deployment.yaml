@@ -17,9 +17,7 @@ spec:
         {{- range $key, $value := .Values.podLabels }}
         {{ quote $key }}: {{ quote $value }}
         {{- end }}
-      {{- with .Values.podAnnotations }}
-      annotations: {{ toJson . }}
-      {{- end }}
+      annotations: {{ toJson (merge (dict) (.Values.podAnnotations | default dict) (dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp")) }}
     spec:
       serviceAccountName: time-operator
       {{- with or .Values.imagePullSecrets (.Values.global).imagePullSecrets }}

@@ -45,6 +45,7 @@ record AuxiliaryResources(
                     ConditionReason.CRD_MISSING,
                     ConditionReason.BACKUP_FAILED,
                     ConditionReason.BACKUP_OVERDUE,
+                    ConditionReason.BACKUP_BLOCKED,
                     ConditionReason.CREDENTIALS_MISSING,
                     ConditionReason.FUNDING_SECRET_MISSING);
 

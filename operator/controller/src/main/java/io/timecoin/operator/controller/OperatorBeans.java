@@ -104,24 +104,35 @@ final class OperatorBeans {
         return new OperatorMetrics(registry);
     }
 
-    /** The operator with its one controller, not started yet. */
     @Produces
     @Singleton
-    Operator sdk(KubernetesClient client, OperatorContext context, MeterRegistry registry) {
-        Set<String> namespaces =
+    WatchedNamespaces namespaces(KubernetesClient client) {
+        return new WatchedNamespaces(
+                client,
                 ConfigProvider.getConfig()
                         .getOptionalValues(NAMESPACES, String.class)
                         .map(Set::copyOf)
-                        .orElse(Constants.DEFAULT_NAMESPACES_SET);
+                        .orElse(Constants.DEFAULT_NAMESPACES_SET));
+    }
+
+    /** The operator with its one controller, not started yet. */
+    @Produces
+    @Singleton
+    Operator sdk(
+            KubernetesClient client,
+            OperatorContext context,
+            MeterRegistry registry,
+            WatchedNamespaces namespaces,
+            LeaseLoss loss) {
         Operator operator =
                 new Operator(settings ->
                         settings.withKubernetesClient(client)
                                 .withCloseClientOnStop(false)
                                 .withMetrics(new ReconcileMetrics(registry, context.metrics()))
-                                .withLeaderElectionConfiguration(leaderElection(client)));
+                                .withLeaderElectionConfiguration(leaderElection(client, loss)));
         operator.register(
                 new TimeNetworkReconciler(context),
-                controller -> controller.settingNamespaces(namespaces));
+                controller -> controller.settingNamespaces(namespaces.watched()));
         return operator;
     }
 
@@ -129,23 +140,26 @@ final class OperatorBeans {
     @Produces
     @Singleton
     @Readiness
-    HealthCheck informers(Provider<Operator> operator) {
+    HealthCheck informers(Provider<Operator> operator, Provider<WatchedNamespaces> namespaces) {
         return () -> {
             RuntimeInfo runtime = operator.get().getRuntimeInfo();
             return HealthCheckResponse.named("informers")
+                    .withData("missingNamespaces", String.join(",", namespaces.get().missing()))
                     .status(runtime.isStarted() && runtime.allEventSourcesAreHealthy())
                     .build();
         };
     }
 
     /** The Lease is in the replica's own namespace. A leader that loses it exits, and restarts as a follower. */
-    private static LeaderElectionConfiguration leaderElection(KubernetesClient client) {
+    private static LeaderElectionConfiguration leaderElection(
+            KubernetesClient client, LeaseLoss loss) {
         return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(LEASE)
                 .withLeaseNamespace(client.getNamespace())
                 .withLeaseDuration(LEASE_DURATION)
                 .withRenewDeadline(RENEW_DEADLINE)
                 .withRetryPeriod(RETRY_PERIOD)
                 .withIdentity(UUID.randomUUID().toString())
+                .withLeaderCallbacks(loss.callbacks())
                 .build();
     }
 }

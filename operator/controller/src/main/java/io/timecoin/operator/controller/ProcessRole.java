@@ -16,11 +16,19 @@ import java.util.Optional;
 @Singleton
 final class ProcessRole {
     private final Provider<Operator> operator;
+    private final Provider<WatchedNamespaces> namespaces;
+    private final LeaseLoss leaseLoss;
     private final KubernetesClient client;
     private Runnable stop = () -> {};
 
-    ProcessRole(Provider<Operator> operator, KubernetesClient client) {
+    ProcessRole(
+            Provider<Operator> operator,
+            Provider<WatchedNamespaces> namespaces,
+            LeaseLoss leaseLoss,
+            KubernetesClient client) {
         this.operator = operator;
+        this.namespaces = namespaces;
+        this.leaseLoss = leaseLoss;
         this.client = client;
     }
 
@@ -31,8 +39,15 @@ final class ProcessRole {
             stop = served::close;
         } else {
             Operator started = operator.get();
-            stop = started::stop;
+            WatchedNamespaces watched = namespaces.get();
+            stop =
+                    () -> {
+                        leaseLoss.expectRelease();
+                        watched.close();
+                        started.stop();
+                    };
             started.start();
+            watched.follow(started);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.timecoin.operator.controller;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -18,6 +19,7 @@ import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.RestartRequest;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.ObservedStatus;
@@ -33,6 +35,7 @@ import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
@@ -122,7 +125,12 @@ final class Reconciliation {
 
         TimeNetworkStatus before = status.stored();
         Map<String, PreflightResult> checked = preflight.run(before);
-        Observation observed = observe(members).withPreflight(checked);
+        Workloads workloads =
+                new Workloads(
+                        Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
+                        new MissingObjects(cluster, applier, revisions)
+                                .ofWave(before, members.masternodes()));
+        Observation observed = observe(members).withPreflight(checked).withWorkloads(workloads);
         Instant now = operator.clock().instant();
         TimeNetwork resolved = JoinedChain.resolve(network, members::genesis);
         Decision decision = Rollout.decide(resolved, observed, before, now);

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -40,6 +41,10 @@ import java.util.TreeMap;
  */
 record ConsoleObjects(TimeNetwork network, Service owner) {
     private static final String PORT = "http";
+
+    /** Without it, an emptyDir keeps the cluster autoscaler from removing the Pod's host. */
+    private static final String EVICTABLE_VOLUMES =
+            "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
     static Service service(TimeNetwork network) {
         String name = network.getMetadata().getName();
@@ -133,7 +138,7 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
     }
 
     /** Builds the Deployment. The console reads its key once, so a recreated Secret restarts the Pod. */
-    Deployment deployment(String image, Secret credentials) {
+    Deployment deployment(String image, Secret credentials, ConsolePlacement placement) {
         Map<String, String> labels = Labels.selectingConsole(network.getMetadata().getName());
         return new DeploymentBuilder()
                 .withMetadata(metadata())
@@ -146,15 +151,19 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .withNewMetadata()
                 .withLabels(labels)
                 .addToAnnotations("time-coin.io/credentials", credentials.getMetadata().getUid())
+                .addToAnnotations(EVICTABLE_VOLUMES, "tmp")
                 .endMetadata()
-                .withSpec(pod(image))
+                .withSpec(pod(image, placement))
                 .endTemplate()
                 .endSpec()
                 .build();
     }
 
-    private PodSpec pod(String image) {
+    private PodSpec pod(String image, ConsolePlacement placement) {
         return new PodSpecBuilder()
+                .withNodeSelector(placement.nodeSelector())
+                .withTolerations(placement.tolerations())
+                .withAffinity(placement.affinity().orElse(null))
                 .withServiceAccountName(name())
                 .withEnableServiceLinks(false)
                 .withImagePullSecrets(
@@ -167,7 +176,7 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
                 .endSecurityContext()
-                .withContainers(container(image))
+                .withContainers(container(image, placement.resources()))
                 .addNewVolume()
                 .withName("tmp")
                 .withNewEmptyDir()
@@ -177,7 +186,7 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .build();
     }
 
-    private Container container(String image) {
+    private Container container(String image, ResourceRequirements resources) {
         return new ContainerBuilder()
                 .withName("console")
                 .withImage(image)
@@ -193,11 +202,7 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .withPort(new IntOrString(PORT))
                 .endTcpSocket()
                 .endReadinessProbe()
-                .withNewResources()
-                .addToRequests("cpu", new Quantity("10m"))
-                .addToRequests("memory", new Quantity("160Mi"))
-                .addToLimits("memory", new Quantity("320Mi"))
-                .endResources()
+                .withResources(resources)
                 .withSecurityContext(
                         NodeContainer.restrictedSecurityContext()
                                 .withReadOnlyRootFilesystem(true)

@@ -1,6 +1,7 @@
 package io.timecoin.operator.controller.console;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -10,7 +11,10 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.OptionalReads;
+import io.timecoin.operator.controller.observe.PodScheduling;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.operator.rollout.status.ConditionReason;
@@ -65,19 +69,44 @@ public record ManagedConsole(
         applier.ensure(objects.account(), Optional.empty());
         applier.ensure(objects.role(), Optional.empty());
         applier.ensure(objects.binding(), Optional.empty());
-        Deployment deployment =
-                applier.ensure(objects.deployment(own.get(), credentials), Optional.empty());
-        return Readiness.isDeploymentReady(deployment)
-                ? ConditionResult.yes(
-                        ConditionType.CONSOLE_AVAILABLE,
-                        ConditionReason.AS_EXPECTED,
-                        "Service %s is listening on port %d"
-                                .formatted(cluster.names().console(), Names.CONSOLE_PORT))
-                : ConditionResult.no(
-                        ConditionType.CONSOLE_AVAILABLE,
-                        ConditionReason.NOT_READY,
-                        "its Pod is not ready: see kubectl describe deployment %s"
-                                .formatted(cluster.names().console()));
+        Optional<Deployment> live =
+                OptionalReads.unlessForbidden(
+                        () -> applier.read(Deployment.class, cluster.names().console()));
+        ConsolePlacement placement = new ConsolePlacement(network.getSpec(), live);
+        return condition(
+                applier.ensure(objects.deployment(own.get(), credentials, placement), live));
+    }
+
+    private ConditionResult condition(Deployment deployment) {
+        ConditionType type = ConditionType.CONSOLE_AVAILABLE;
+        String name = cluster.names().console();
+        if (Readiness.isDeploymentReady(deployment)) {
+            return ConditionResult.yes(
+                    type,
+                    ConditionReason.AS_EXPECTED,
+                    "Service %s is listening on port %d".formatted(name, Names.CONSOLE_PORT));
+        }
+        Optional<String> refusal = ConsolePlacement.refusal(deployment);
+        if (refusal.isPresent()) {
+            return ConditionResult.no(
+                    type,
+                    ConditionReason.OBJECT_REFUSED,
+                    "its Pod is refused: %s; set spec.console.resources, or correct the quota or policy"
+                            .formatted(refusal.get()));
+        }
+        List<Pod> pods =
+                applier.client()
+                        .pods()
+                        .inNamespace(network.getMetadata().getNamespace())
+                        .withLabels(Labels.selectingConsole(cluster.names().network()))
+                        .list()
+                        .getItems();
+        return ConditionResult.no(
+                type,
+                ConditionReason.NOT_READY,
+                PodScheduling.unschedulable(pods)
+                        .map(cause -> cause + "; set spec.console.nodeSelector or tolerations")
+                        .orElse("its Pod is not ready: see kubectl describe deployment " + name));
     }
 
     /** The console key is generated once, so that bookmarked URLs stay valid. */

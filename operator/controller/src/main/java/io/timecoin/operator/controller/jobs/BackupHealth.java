@@ -5,6 +5,7 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatus;
+import io.timecoin.operator.controller.observe.PodScheduling;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
@@ -108,7 +109,7 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
                         .filter(_ -> !Boolean.TRUE.equals(backups.getSpec().getSuspend()));
         if (missed.isPresent()) {
             String advice =
-                    JobOutcome.unschedulable(pods.pods())
+                    PodScheduling.unschedulable(pods.pods())
                             .orElse(
                                     "see kubectl describe cronjob %s, and %s"
                                             .formatted(backups.getMetadata().getName(), logs));

@@ -116,7 +116,7 @@ record BackupJobs(TimeNetwork network, BackupSpec spec) {
         List<String> command = List.of("archive", archive(), "--keep", Integer.toString(keep));
         PodTemplateSpec template =
                 NodeJobs.template(
-                        pool,
+                        NodeJobs.besideMasternodes(pool),
                         new RepairRequest(NO_MASTERNODE, command, Optional.of(spec.claimName())));
         removeVolumes(
                 template.getSpec(),

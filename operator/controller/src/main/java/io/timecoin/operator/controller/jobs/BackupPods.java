@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.observe.PodScheduling;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import java.time.Instant;
 import java.util.Comparator;
@@ -35,6 +36,16 @@ record BackupPods(List<Pod> pods) {
                                 .filter(pod ->
                                         created(pod).isAfter(lastSuccess.orElse(Instant.MIN)))
                                 .flatMap(pod -> JobOutcome.failure(List.of(pod))));
+    }
+
+    /** Returns why a Pod that was created before this time has no host. */
+    Optional<String> unschedulableSince(Instant time) {
+        return PodScheduling.unschedulable(
+                pods.stream().filter(pod -> created(pod).isBefore(time)).toList());
+    }
+
+    boolean hasPodOf(String job) {
+        return pods.stream().anyMatch(pod -> jobOf(pod).equals(Optional.of(job)));
     }
 
     /** Returns the newest backup that a Pod or the record of the CronJob knows of. */

@@ -131,7 +131,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
                 left.stream().map(set -> names().restoreJob(masternode(set))).toList();
         String cause =
                 applier.read(Job.class, waiting.getFirst())
-                        .flatMap(job -> JobOutcome.unschedulable(applier.podsOf(job)))
+                        .flatMap(job -> JobOutcome.obstacle(applier, job, applier.podsOf(job)))
                         .map(text -> "; " + text)
                         .orElse("");
         return "%d of %d masternodes are restored, waiting for Jobs: %s%s"

@@ -6,7 +6,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
+import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.PodDeletion;
+import io.timecoin.operator.controller.observe.PodCreationFailures;
+import io.timecoin.operator.controller.observe.PodScheduling;
+import io.timecoin.operator.controller.observe.TerminationMessage;
 import io.timecoin.operator.platform.NodeError;
 import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
@@ -95,20 +99,20 @@ final class JobOutcome {
                                         .flatMap(text -> NodeError.lastIn(text).stream()),
                                 containers(pod)
                                         .filter(one -> !isSidecar(pod, one))
-                                        .flatMap(one -> failure(one).stream())))
+                                        .flatMap(one -> failure(pod, one).stream())))
                 .findFirst();
     }
 
-    private static Optional<String> failure(ContainerStatus container) {
+    private static Optional<String> failure(Pod pod, ContainerStatus container) {
         return Optional.ofNullable(container.getState().getTerminated())
                 .filter(ended -> ended.getExitCode() != 0)
-                .map(ended -> cause(container.getName(), ended));
+                .map(ended -> cause(pod, container.getName(), ended));
     }
 
     /** The log of a container that was killed, for example for its memory, does not say so. */
-    private static String cause(String container, ContainerStateTerminated ended) {
+    private static String cause(Pod pod, String container, ContainerStateTerminated ended) {
         boolean isKilled = ended.getExitCode() > SIGNALLED || "OOMKilled".equals(ended.getReason());
-        return Optional.ofNullable(ended.getMessage())
+        return TerminationMessage.of(pod, ended)
                 .filter(_ -> !isKilled)
                 .flatMap(NodeError::lastIn)
                 .orElse(
@@ -135,18 +139,17 @@ final class JobOutcome {
                 .findFirst();
     }
 
-    /** Returns why one of the Pods has no host. That may pass, for example once its volume is provisioned. */
-    static Optional<String> unschedulable(List<Pod> pods) {
-        return pods.stream()
-                .flatMap(pod ->
-                        pod.getStatus().getConditions().stream()
-                                .filter(condition -> "Unschedulable".equals(condition.getReason()))
-                                .map(condition ->
-                                        "Pod %s is unschedulable: %s"
-                                                .formatted(
-                                                        pod.getMetadata().getName(),
-                                                        condition.getMessage())))
-                .findFirst();
+    /** Returns why a Job's Pod is refused or has no host. Either may pass, and the Job does not fail for it. */
+    static Optional<String> obstacle(Applier applier, Job job, List<Pod> pods) {
+        return pods.isEmpty() ? refusal(applier, job) : PodScheduling.unschedulable(pods);
+    }
+
+    /** Returns why the API server refuses the Pod of a Job that has none. */
+    static Optional<String> refusal(Applier applier, Job job) {
+        return new PodCreationFailures(applier.client())
+                .of(job)
+                .map(refusal ->
+                        "Job %s gets no Pod: %s".formatted(job.getMetadata().getName(), refusal));
     }
 
     /** Whether a Pod has yet to end, and runs nothing but sidecars. */

@@ -1,5 +1,7 @@
 package io.timecoin.operator.controller.jobs;
 
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -22,8 +24,10 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds Jobs that run a {@code time-node} command with a masternode's image, settings and placement. */
 final class NodeJobs {
@@ -138,6 +142,35 @@ final class NodeJobs {
                 .withTopologySpreadConstraints(List.of())
                 .withContainers(container)
                 .endSpec();
+    }
+
+    /**
+     * Returns a pool's template for a Pod that shares a host with a masternode. A rule such as one masternode per host would leave it no host, so
+     * it keeps only the node affinity, and loses the labels by which the masternodes' own rule would repel it.
+     */
+    static PodTemplateSpec besideMasternodes(PodTemplateSpec pool) {
+        Optional<Affinity> affinity = Optional.ofNullable(pool.getSpec().getAffinity());
+        Map<String, String> labels = new TreeMap<>(pool.getMetadata().getLabels());
+        affinity.map(Affinity::getPodAntiAffinity).stream()
+                .flatMap(
+                        rules -> rules.getRequiredDuringSchedulingIgnoredDuringExecution().stream())
+                .flatMap(term -> Stream.ofNullable(term.getLabelSelector()))
+                .forEach(selector -> {
+                    selector.getMatchLabels().keySet().forEach(labels::remove);
+                    selector.getMatchExpressions()
+                            .forEach(expression -> labels.remove(expression.getKey()));
+                });
+        return pool.edit()
+                .editMetadata()
+                .withLabels(labels)
+                .endMetadata()
+                .editSpec()
+                .withAffinity(
+                        affinity.map(Affinity::getNodeAffinity)
+                                .map(hosts -> new AffinityBuilder().withNodeAffinity(hosts).build())
+                                .orElse(null))
+                .endSpec()
+                .build();
     }
 
     static Container node(PodSpec pod) {

@@ -10,7 +10,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
-import io.timecoin.operator.controller.observe.PodCreationFailures;
 import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.network.PreflightResult;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Runs the Jobs of the preflight that a rollout waits for. Whatever keeps a check from running skips it, so a preflight
@@ -48,11 +48,11 @@ public record PreflightChecks(
     }
 
     private Map<String, PreflightResult> run(Attempt attempt) {
-        Map<Job, Optional<PreflightResult>> byJob = new HashMap<>();
+        Map<List<Job>, Optional<PreflightResult>> byJob = new HashMap<>();
         Map<String, PreflightResult> byPool = new HashMap<>();
         for (String pool : attempt.pools()) {
-            job(attempt, pool)
-                    .map(job -> byJob.computeIfAbsent(job, this::run))
+            jobs(attempt, pool)
+                    .map(jobs -> byJob.computeIfAbsent(jobs, this::run))
                     .orElseGet(() ->
                             skipped(
                                     "revision %s has no Pod template for this pool"
@@ -62,12 +62,14 @@ public record PreflightChecks(
         return byPool;
     }
 
-    private Optional<PreflightResult> run(Job wanted) {
+    /** Runs the first of the Jobs whose Pod is not refused. */
+    private Optional<PreflightResult> run(List<Job> choices) {
+        Job wanted = choices.getFirst();
         try {
             Optional<Job> live = applier.read(wanted);
             if (live.isPresent()) {
                 applier.requireOwned(live.get());
-                return resultOf(live.get());
+                return resultOf(live.get(), choices.subList(1, choices.size()));
             }
             applier.createOnce(wanted);
             return Optional.empty();
@@ -80,17 +82,15 @@ public record PreflightChecks(
         }
     }
 
-    private Optional<PreflightResult> resultOf(Job job) {
+    private Optional<PreflightResult> resultOf(Job job, List<Job> fallbacks) {
         List<Pod> pods = applier.podsOf(job);
         if (!pods.isEmpty()) {
             return PreflightOutcome.of(pods.getFirst());
         }
         String name = job.getMetadata().getName();
         return JobOutcome.step(job, pods) == RepairStep.RUNNING
-                ? new PodCreationFailures(applier.client())
-                        .of(job)
-                        .flatMap(refusal ->
-                                skipped("Job %s gets no Pod: %s".formatted(name, refusal)))
+                ? JobOutcome.refusal(applier, job)
+                        .flatMap(refusal -> fallbacks.isEmpty() ? skipped(refusal) : run(fallbacks))
                 : skipped("Job %s has ended, and its Pod is gone".formatted(name));
     }
 
@@ -99,19 +99,25 @@ public record PreflightChecks(
         Optional<Attempt> attempt = Attempt.runningIn(before);
         if (attempt.isPresent() && !attempt.equals(Attempt.runningIn(next))) {
             attempt.get().pools().stream()
-                    .flatMap(pool -> job(attempt.get(), pool).stream())
+                    .flatMap(pool -> jobs(attempt.get(), pool).stream())
+                    .flatMap(List::stream)
                     .distinct()
                     .forEach(applier::deleteIfOwned);
         }
     }
 
-    private Optional<Job> job(Attempt attempt, String pool) {
+    /** Returns a pool's check with small requests and, if that differs, with the pool's own. */
+    private Optional<List<Job>> jobs(Attempt attempt, String pool) {
+        String id = attempt.revision() + "@" + attempt.since();
         return revisions
                 .apply(attempt.revision())
                 .map(revision -> revision.pools().get(pool))
                 .map(template ->
-                        PreflightJob.of(
-                                network, template, attempt.revision() + "@" + attempt.since()));
+                        Stream.of(
+                                        PreflightJob.of(network, template, id),
+                                        PreflightJob.withPoolResources(network, template, id))
+                                .distinct()
+                                .toList());
     }
 
     private static Optional<PreflightResult> skipped(String reason) {

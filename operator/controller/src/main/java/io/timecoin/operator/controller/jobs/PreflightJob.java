@@ -1,10 +1,8 @@
 package io.timecoin.operator.controller.jobs;
 
-import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -14,7 +12,6 @@ import io.timecoin.operator.controller.resources.NodeContainer;
 import io.timecoin.operator.platform.ConfigCheck;
 import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Builds the Job in which a pool's new image checks its settings. */
@@ -36,7 +33,24 @@ final class PreflightJob {
      * @param attempt distinguishes this preflight from earlier ones of the same template
      */
     static Job of(TimeNetwork network, PodTemplateSpec pool, String attempt) {
-        PodTemplateSpec template = template(pool);
+        return of(
+                network,
+                pool,
+                attempt,
+                NodeContainer.withSmallRequests(NodeJobs.node(pool.getSpec()).getResources()));
+    }
+
+    /** Builds the Job with the pool's own resources, which any LimitRange admits that admits its masternodes. */
+    static Job withPoolResources(TimeNetwork network, PodTemplateSpec pool, String attempt) {
+        return of(network, pool, attempt, NodeJobs.node(pool.getSpec()).getResources());
+    }
+
+    private static Job of(
+            TimeNetwork network,
+            PodTemplateSpec pool,
+            String attempt,
+            ResourceRequirements resources) {
+        PodTemplateSpec template = template(pool, resources);
         String name =
                 Names.of(network).preflightJob(DesiredObject.hashOf(List.of(attempt, template)));
         return new JobBuilder()
@@ -51,30 +65,24 @@ final class PreflightJob {
     }
 
     /** Without the pool's priority class, the check preempts no Pod. */
-    private static PodTemplateSpec template(PodTemplateSpec pool) {
-        PodSpec spec = pool.getSpec();
-        return NodeJobs.runningOnce(pool, "preflight", container(NodeJobs.node(spec)))
+    private static PodTemplateSpec template(PodTemplateSpec pool, ResourceRequirements resources) {
+        return NodeJobs.runningOnce(
+                        NodeJobs.besideMasternodes(pool),
+                        "preflight",
+                        container(NodeJobs.node(pool.getSpec()), resources))
                 .editSpec()
                 .withAutomountServiceAccountToken(false)
                 .withPriorityClassName(null)
-                .withAffinity(hostsOf(spec).orElse(null))
                 .withInitContainers(List.of())
                 .removeMatchingFromVolumes(volume -> !VOLUMES.contains(volume.getName()))
                 .endSpec()
                 .build();
     }
 
-    /** Keeps only the node affinity: a rule such as one masternode per host would leave no host for the check. */
-    private static Optional<Affinity> hostsOf(PodSpec spec) {
-        return Optional.ofNullable(spec.getAffinity())
-                .map(Affinity::getNodeAffinity)
-                .map(hosts -> new AffinityBuilder().withNodeAffinity(hosts).build());
-    }
-
-    private static Container container(Container node) {
+    private static Container container(Container node, ResourceRequirements resources) {
         String settings = NodeJobs.mount(node, Names.SETTINGS_VOLUME).getMountPath();
         return NodeJobs.command(node, ConfigCheck.arguments(settings))
-                .withResources(NodeContainer.withSmallRequests(node.getResources()))
+                .withResources(resources)
                 .removeMatchingFromVolumeMounts(mount -> !VOLUMES.contains(mount.getName()))
                 .build();
     }

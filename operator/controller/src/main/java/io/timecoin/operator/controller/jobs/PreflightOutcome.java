@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.timecoin.operator.controller.observe.PodScheduling;
+import io.timecoin.operator.controller.observe.TerminationMessage;
 import io.timecoin.operator.platform.ConfigCheck;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.PreflightResult;
@@ -37,18 +39,18 @@ final class PreflightOutcome {
             return Optional.empty();
         }
         return state.map(ContainerState::getTerminated)
-                .map(PreflightOutcome::resultOf)
+                .map(ended -> resultOf(pod, ended))
                 .or(() ->
                         waiting.filter(PreflightOutcome::lacksImage)
                                 .map(known -> notFound(pod, known)))
                 .or(() -> obstacle(pod).map(PreflightResult.Skipped::new));
     }
 
-    private static PreflightResult resultOf(ContainerStateTerminated ended) {
+    private static PreflightResult resultOf(Pod pod, ContainerStateTerminated ended) {
         return "OOMKilled".equals(ended.getReason())
                 ? new PreflightResult.Skipped("the check exceeded the pool's memory limit")
                 : ConfigCheck.resultOf(
-                        ended.getExitCode(), Objects.requireNonNullElse(ended.getMessage(), ""));
+                        ended.getExitCode(), TerminationMessage.of(pod, ended).orElse(""));
     }
 
     private static boolean lacksImage(ContainerStateWaiting waiting) {
@@ -71,7 +73,7 @@ final class PreflightOutcome {
     private static Optional<String> obstacle(Pod pod) {
         List<Pod> pods = List.of(pod);
         return JobOutcome.startFailure(pods)
-                .or(() -> JobOutcome.unschedulable(pods))
+                .or(() -> PodScheduling.unschedulable(pods))
                 .or(() ->
                         JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
     }

@@ -110,6 +110,10 @@ public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) 
         List<String> message = new ArrayList<>();
         if (step == RepairStep.FAILED) {
             message.add(JobOutcome.failure(job, pods));
+        } else if (step == RepairStep.RUNNING) {
+            JobOutcome.startFailure(pods)
+                    .or(() -> JobOutcome.obstacle(applier, job, pods))
+                    .ifPresent(message::add);
         }
         message.add(logHint(job));
         for (Pod pod : pods) {

@@ -1,8 +1,10 @@
 package io.timecoin.operator.controller.jobs;
 
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.BackupSpec;
@@ -15,10 +17,12 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reconciles the CronJob of {@code spec.backup}. Its failures are reported and never block the masternodes.
@@ -32,6 +36,9 @@ public record ScheduledBackups(
         TimeNetworkStatus before,
         Supplier<Optional<String>> image,
         Instant now) {
+    /** A Pod may be unschedulable this long while its volume is provisioned. */
+    private static final Duration SCHEDULING_TIME = Duration.ofSeconds(30);
+
     /**
      * Creates, repairs or deletes the CronJob; returns the backups' health if the spec enables them.
      *
@@ -130,6 +137,13 @@ public record ScheduledBackups(
                         .filter(ConditionReason.BACKUP_FAILED::matches)
                         .isPresent();
         BackupHealth health = BackupHealth.of(live, pods, failedBefore, now);
+        Optional<String> obstacle = obstacle(live, pods);
+        if (obstacle.isPresent() && health.result().reason() != ConditionReason.BACKUP_OVERDUE) {
+            return health.with(
+                    no(
+                            ConditionReason.BACKUP_BLOCKED,
+                            "the backup cannot start: " + obstacle.get()));
+        }
         ObjectStoreSpec store = spec.objectStore();
         boolean isStoreNew =
                 store != null
@@ -139,6 +153,18 @@ public record ScheduledBackups(
         return isStoreNew && health.result().reason() == ConditionReason.AS_EXPECTED
                 ? health.with(BackupHealth.noneYet().result())
                 : health;
+    }
+
+    private Optional<String> obstacle(CronJob live, BackupPods pods) {
+        return pods.unschedulableSince(now.minus(SCHEDULING_TIME))
+                .or(() ->
+                        Stream.ofNullable(live.getStatus())
+                                .flatMap(status -> status.getActive().stream())
+                                .map(ObjectReference::getName)
+                                .filter(job -> !pods.hasPodOf(job))
+                                .flatMap(job -> applier.read(Job.class, job).stream())
+                                .flatMap(job -> JobOutcome.refusal(applier, job).stream())
+                                .findFirst());
     }
 
     private BackupHealth report(BackupJobs jobs, BackupHealth health) {

@@ -81,23 +81,32 @@ public final class Observer implements AutoCloseable {
         Optional<StatefulSet> set = cluster.statefulSet(masternode.name());
         Optional<PersistentVolumeClaim> claim = cluster.claim(masternode.name());
         Optional<PodStatusView> pod = cluster.pod(masternode.name()).map(PodStatusView::new);
+        Health health =
+                pod.filter(PodStatusView::isRunning)
+                        .map(running -> pollHealth(network, running))
+                        .orElseGet(Health.NotRunning::new);
         return new Masternode(
                 masternode.name(),
                 masternode.pool(),
                 masternode.tier(),
                 set.flatMap(known -> Labels.find(known, Labels.REVISION)),
                 pod.map(PodStatusView::instance),
-                pod.map(PodStatusView::state).orElseGet(() -> stateWithoutPod(set)),
+                pod.map(known -> state(known, health)).orElseGet(() -> stateWithoutPod(set)),
                 pod.filter(PodStatusView::isReady).isPresent(),
                 pod.flatMap(this::zone),
-                pod.filter(PodStatusView::isRunning)
-                        .map(running -> pollHealth(network, running))
-                        .orElseGet(Health.NotRunning::new),
+                health,
                 alike,
                 pod.map(PodStatusView::pod)
                         .filter(known ->
                                 RestartRequest.isPending(known, set, claim, clock.instant()))
                         .isPresent());
+    }
+
+    /** A host that has lost only the API server still runs its node. */
+    private static ContainerState state(PodStatusView pod, Health health) {
+        return pod.hasLostHost() && health instanceof Health.Unreachable
+                ? new ContainerState.Stopped("its host does not respond")
+                : pod.state();
     }
 
     private ContainerState stateWithoutPod(Optional<StatefulSet> set) {

@@ -1,6 +1,7 @@
 package io.timecoin.operator.controller.observe;
 
 import static io.timecoin.operator.rollout.network.ContainerState.CRASH_LOOP;
+import static io.timecoin.operator.rollout.network.ContainerState.RESTARTING;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -18,6 +19,7 @@ import io.timecoin.operator.rollout.network.Instance;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,10 @@ record PodStatusView(Pod pod) {
     /** Waiting reason of a container that waits for earlier init containers. */
     private static final String INITIALIZING = "PodInitializing";
 
+    /** Why a kubelet reports a Pod as not ready, although its node container is. */
+    private static final Set<String> KUBELET_REASONS =
+            Set.of("ContainersNotReady", "ReadinessGatesNotReady");
+
     Instance instance() {
         return new Instance(
                 pod.getMetadata().getUid(),
@@ -39,6 +45,19 @@ record PodStatusView(Pod pod) {
 
     boolean isReady() {
         return !isTerminating() && hasCondition("Ready", "True");
+    }
+
+    /**
+     * Whether Kubernetes has given up on the Pod's host. Its node controller then marks the Pod as not ready, while the containers keep what the
+     * kubelet last reported.
+     */
+    boolean hasLostHost() {
+        return container().map(ContainerStatus::getReady).orElse(false)
+                && conditions("Ready")
+                        .anyMatch(ready ->
+                                "False".equals(ready.getStatus())
+                                        && !KUBELET_REASONS.contains(
+                                                String.valueOf(ready.getReason())));
     }
 
     /** Returns the host's zone, if the cluster labels Pods with it. */
@@ -66,7 +85,7 @@ record PodStatusView(Pod pod) {
         }
         return blockedInitContainer()
                 .or(() -> container().filter(status -> status.getState() != null))
-                .map(PodStatusView::waiting)
+                .map(this::waiting)
                 .orElseGet(() -> new Waiting(schedulingReason()));
     }
 
@@ -91,12 +110,12 @@ record PodStatusView(Pod pod) {
     }
 
     /** A container that has just ended is not waiting yet. The kubelet's back-off message does not say why it ended. */
-    private static Waiting waiting(ContainerStatus status) {
+    private Waiting waiting(ContainerStatus status) {
         Optional<ContainerStateWaiting> waiting =
                 Optional.ofNullable(status.getState().getWaiting());
         String reason =
                 waiting.map(known -> Objects.requireNonNullElse(known.getReason(), "Waiting"))
-                        .orElse("Restarting");
+                        .orElse(RESTARTING);
         Optional<String> container =
                 Optional.of(status.getName())
                         .filter(name -> !Names.CONTAINER.equals(name))
@@ -114,21 +133,21 @@ record PodStatusView(Pod pod) {
 
     /** Describes how the node's process ended last, if it has. */
     Optional<String> lastTermination() {
-        return container().flatMap(PodStatusView::lastTermination);
+        return container().flatMap(this::lastTermination);
     }
 
-    private static Optional<String> lastTermination(ContainerStatus status) {
+    private Optional<String> lastTermination(ContainerStatus status) {
         return Optional.ofNullable(status.getState())
                 .map(ContainerState::getTerminated)
                 .or(() ->
                         Optional.ofNullable(status.getLastState())
                                 .map(ContainerState::getTerminated))
-                .map(PodStatusView::describe);
+                .map(this::describe);
     }
 
-    private static String describe(ContainerStateTerminated ended) {
+    private String describe(ContainerStateTerminated ended) {
         String error =
-                Optional.ofNullable(ended.getMessage())
+                TerminationMessage.of(pod, ended)
                         .flatMap(NodeError::lastIn)
                         .map(text -> ": " + text)
                         .orElse("");

@@ -107,7 +107,8 @@ public final class NodeContainer {
                 .orElse(Map.of());
     }
 
-    private static ResourceRequirements resources(MasternodePool pool) {
+    /** Returns the resources of a pool's nodes: its own, or the defaults. */
+    public static ResourceRequirements resources(MasternodePool pool) {
         ResourceRequirements wanted = pool.resources();
         boolean empty = wanted.getRequests().isEmpty() && wanted.getLimits().isEmpty();
         return empty

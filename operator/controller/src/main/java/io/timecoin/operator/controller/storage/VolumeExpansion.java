@@ -32,6 +32,7 @@ public final class VolumeExpansion {
     private final StorageClasses classes;
     private final List<String> refused = new ArrayList<>();
     private final List<String> growing = new ArrayList<>();
+    private final List<String> larger = new ArrayList<>();
 
     public VolumeExpansion(
             TimeNetwork network, ClusterView cluster, Applier applier, StorageClasses classes) {
@@ -55,8 +56,14 @@ public final class VolumeExpansion {
                     ConditionType.VOLUMES_MATCH,
                     ConditionReason.VOLUME_GROWTH_REFUSED,
                     MessageText.abbreviate(refused)
-                            + "; set allowVolumeExpansion on the class, or add a pool with"
-                            + " another class and shrink this one");
+                            + "; revert storage.size, set allowVolumeExpansion on the class, or add a pool with another class and shrink this one");
+        }
+        if (growing.isEmpty() && !larger.isEmpty()) {
+            return ConditionResult.no(
+                    ConditionType.VOLUMES_MATCH,
+                    ConditionReason.VOLUMES_LARGER,
+                    MessageText.abbreviate(larger)
+                            + "; a volume cannot shrink, so only new ones get the smaller size");
         }
         return growing.isEmpty()
                 ? ConditionResult.yes(
@@ -82,6 +89,10 @@ public final class VolumeExpansion {
                             why -> refused.add(measured + ": " + why), () -> growing.add(measured));
         } else if (isSmaller(capacity(claim), wanted)) {
             growing.add(measured);
+        } else if (isSmaller(wanted, requested(claim))) {
+            larger.add(
+                    "%s asks for %s, the spec for %s"
+                            .formatted(claim.getMetadata().getName(), requested(claim), size));
         }
     }
 

@@ -3,6 +3,7 @@ package io.timecoin.operator.controller.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
@@ -73,19 +74,69 @@ class ApplicationIT {
         server.kubectl("delete", "-f", "../../manifests/networks/testnet.yaml");
     }
 
+    /** The standby has the chart's permissions for two namespaces, one of which does not exist. */
     @Test
     @Order(2)
-    void standbyReplicaTakesOverWhenTheLeaderStops() {
+    void standbyReplicaTakesOverWithoutOneOfItsNamespacesAndExitsWhenItLosesTheLease() {
         await("ready", () -> operator.status("/health/ready") == 200);
         await("leader", () -> holder().isPresent());
         Optional<String> leader = holder();
-        try (OperatorProcess second = new OperatorProcess(server)) {
-            await("second ready", () -> second.status("/health/ready") == 200);
+        server.kubectl(
+                "create",
+                "rolebinding",
+                "lease",
+                "--namespace=time-system",
+                "--clusterrole=cluster-admin",
+                "--user=confined");
+        admit("kept");
 
+        try (OperatorProcess second =
+                new OperatorProcess(
+                        server,
+                        List.of(
+                                "-Dkubernetes.impersonate.username=confined",
+                                "-Dquarkus.kubernetes-client.namespace=time-system",
+                                "-Dquarkus.operator-sdk.controllers.timenetwork.namespaces=kept,deleted"))) {
+            await(second, "ready", () -> second.status("/health/ready") == 200);
+            assertThat(second.get("/health/ready"))
+                    .containsPattern("missingNamespaces\": ?\"deleted\"");
+            assertThat(second.output()).contains("namespace deleted is not watched");
             operator.end();
+            await(second, "the leader", () -> holder().isPresent() && !holder().equals(leader));
 
-            await("another leader", () -> !holder().equals(leader));
+            admit("deleted");
+            server.kubectl(
+                    "apply", "--namespace=deleted", "-f", "../../manifests/networks/testnet.yaml");
+            await(
+                    second,
+                    "serving it",
+                    () -> second.output().contains("created ConfigMap testnet-genesis"));
+
+            server.kubectl(
+                    "patch",
+                    "lease",
+                    "time-operator",
+                    "--namespace=time-system",
+                    "--type=merge",
+                    "--patch={\"spec\":{\"holderIdentity\":\"another\"}}");
+            await(second, "ended", () -> second.exitCode().isPresent());
+            assertThat(second.exitCode()).contains(1);
         }
+    }
+
+    private void admit(String namespace) {
+        server.kubectl("create", "namespace", namespace);
+        server.kubectl(
+                "create",
+                "rolebinding",
+                "operator",
+                "--namespace=" + namespace,
+                "--clusterrole=time-operator",
+                "--user=confined");
+    }
+
+    private static void await(OperatorProcess process, String what, BooleanSupplier condition) {
+        Polling.untilTrue(what, condition, process::output);
     }
 
     private Optional<String> holder() {

@@ -158,7 +158,7 @@ class BackupIT {
     }
 
     /** Creates a Job and lists it as active, as the CronJob controller would. */
-    private static Job schedule(TestCluster cluster, String name) {
+    static Job schedule(TestCluster cluster, String name) {
         CronJob backups = cluster.find(CronJob.class, NAME).orElseThrow();
         Job job =
                 new JobBuilder()
@@ -174,7 +174,7 @@ class BackupIT {
         return cluster.client.resource(job).create();
     }
 
-    private static Job awaitJob(TestCluster cluster, String masternode) {
+    static Job awaitJob(TestCluster cluster, String masternode) {
         String name = "testnet-" + masternode + "-restore";
         cluster.awaitTrue(name, () -> cluster.find(Job.class, name).isPresent());
         return cluster.find(Job.class, name).orElseThrow();

@@ -117,7 +117,6 @@ class CrdRulesIT {
                     "tier: Gold ~ tier: Silver ~ tier of a pool cannot change",
                     "tier: Gold ~ `tier: Gold, rewardAddress: TIME0111111111111111111111111111111111` ~ rewardAddress of a pool cannot change",
                     "tier: Gold ~ `tier: Gold, collateralAddress: TIME0111111111111111111111111111111111` ~ collateralAddress of a pool cannot be added",
-                    "size: 10Gi ~ size: 9Gi ~ storage size of a pool may grow, not shrink",
                     "size: 10Gi ~ `size: 10Gi, storageClassName: fast` ~ storageClassName of a pool cannot change");
 
     private static final String FREE_ON_MAINNET =

@@ -43,7 +43,8 @@ final class OperatorProcess implements AutoCloseable {
                         "-Dquarkus.operator-sdk.controllers.timenetwork.namespaces=" + namespace));
     }
 
-    private OperatorProcess(ApiServer.Running server, List<String> settings) {
+    /** Runs with these system properties. */
+    OperatorProcess(ApiServer.Running server, List<String> settings) {
         assertThat(JAR).as("the operator as Maven packages it").exists();
         try {
             Path kubeconfig = Files.createTempFile("kubeconfig", ".yaml");
@@ -114,6 +115,11 @@ final class OperatorProcess implements AutoCloseable {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
+    }
+
+    /** The exit code, once the process has ended. */
+    Optional<Integer> exitCode() {
+        return process.isAlive() ? Optional.empty() : Optional.of(process.exitValue());
     }
 
     /** Sends SIGTERM as Kubernetes does. The process must exit within a Pod's grace period. */

@@ -74,6 +74,38 @@ class OverlayIT {
         assertMerged(TimeNetworkCodec.parse(server.kubectl("kustomize", folder.toString())));
     }
 
+    @Test
+    void theComponentSetsTheImageAndFollowsGeneratedNames(
+            ApiServer.Running server, @TempDir Path folder) throws IOException {
+        Files.writeString(
+                folder.resolve("testnet.yaml"),
+                TestCluster.YAML.replace(
+                                "tier: Free}",
+                                "tier: Free, envFrom: [{configMapRef: {name: settings}}, {secretRef: {name: tls}}]}")
+                        + "  rpc: {tls: {secretName: tls}}\n");
+        Files.writeString(
+                folder.resolve("kustomization.yaml"),
+                """
+                resources: [testnet.yaml]
+                components: [%s]
+                images: [{name: time-node, newTag: 1.1.0}]
+                configMapGenerator: [{name: settings, literals: [TIME_LOG_LEVEL=warn]}]
+                secretGenerator: [{name: tls, literals: [a=b]}]
+                """
+                        .formatted(
+                                folder.relativize(
+                                        Path.of("../../manifests/kustomize").toRealPath())));
+
+        String built = server.kubectl("kustomize", folder.toString());
+
+        assertThat(built.substring(built.indexOf("kind: TimeNetwork")))
+                .contains(
+                        "image: time-node:1.1.0",
+                        "name: settings-",
+                        " name: tls-",
+                        "secretName: tls-");
+    }
+
     /** Uses a server-side diff, as Argo CD and Flux do. The operator must write nothing to the spec. */
     @Test
     void runningNetworkHasNoDiffAgainstItsManifest(ApiServer.Running server, @TempDir Path folder)

@@ -3,6 +3,8 @@ package io.timecoin.operator.controller.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.timecoin.crds.v1alpha1.status.PreflightStatus;
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -86,6 +88,52 @@ class RestartIT {
         assertThat(status.history().getFirst().waves()).isEqualTo(4);
         assertThat(pods(cluster).values()).doesNotContainAnyElementsOf(before.values());
         assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
+    }
+
+    @Test
+    @Order(4)
+    void reloadersVariableRestartsItsMasternodeAfterAPreflight(ApiServer.Running server) {
+        Map<String, String> before = pods(cluster);
+        Instant first = startedAt(cluster.status());
+
+        server.kubectl(
+                "set",
+                "env",
+                "statefulset/testnet-free-0",
+                "--namespace",
+                cluster.namespace(),
+                "STAKATER_SETTINGS_SECRET=5f2b");
+
+        assertThat(awaitNext(cluster, first).rollout())
+                .extracting(RolloutStatus::preflight)
+                .extracting(PreflightStatus::step)
+                .isEqualTo(PreflightStep.PASSED);
+        Map<String, String> after = pods(cluster);
+        assertThat(after.remove("free-0")).isNotEqualTo(before.remove("free-0"));
+        assertThat(after).isEqualTo(before);
+    }
+
+    @Test
+    @Order(5)
+    void noMasternodeRestartsUntilItsConfigMapExists(ApiServer.Running server) {
+        Map<String, String> before = pods(cluster);
+        Instant first = startedAt(cluster.status());
+
+        cluster.apply(
+                TestCluster.YAML
+                        .replace(
+                                "image: time-node:1.0.0",
+                                "image: time-node:1.0.0\n  imagePullPolicy: Always")
+                        .replace(
+                                "tier: Free}",
+                                "tier: Free, envFrom: [{configMapRef: {name: pruned}}]}"),
+                Behaviour.GOOD);
+
+        assertThat(cluster.awaitCondition("RolloutComplete", "ObjectMissing").getMessage())
+                .contains("ConfigMap pruned does not exist");
+        assertThat(pods(cluster)).isEqualTo(before);
+        server.kubectl("create", "configmap", "pruned", "--namespace", cluster.namespace());
+        awaitNext(cluster, first);
     }
 
     /** Waits for the completion of a rollout that started after {@code first}. */

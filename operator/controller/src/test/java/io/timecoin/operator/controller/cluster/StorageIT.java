@@ -94,6 +94,13 @@ class StorageIT {
                             "allowVolumeExpansion");
             cluster.awaitEvents("VolumeGrowthRefused");
             assertThat(size(cluster, "data-testnet-gold-0-0")).isEqualTo("1Gi");
+
+            cluster.apply(withStorage("{size: 1Gi, storageClassName: fixed}"), Behaviour.GOOD);
+            cluster.awaitCondition("VolumesMatch", "AsExpected");
+
+            cluster.apply(withStorage("{size: 500Mi, storageClassName: fixed}"), Behaviour.GOOD);
+            assertThat(cluster.awaitCondition("VolumesMatch", "VolumesLarger").getMessage())
+                    .contains("data-testnet-gold-0-0 asks for 1Gi, the spec for 500Mi");
         }
     }
 

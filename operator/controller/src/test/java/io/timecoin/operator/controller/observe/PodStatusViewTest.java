@@ -3,6 +3,7 @@ package io.timecoin.operator.controller.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.operator.rollout.network.ContainerState.Running;
 import io.timecoin.operator.rollout.network.ContainerState.Waiting;
@@ -85,5 +86,34 @@ class PodStatusViewTest {
                                 """
                                         .formatted(before, node),
                                 Pod.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, False, , true",
+        "true, False, NodeNotReady, true",
+        "true, False, ReadinessGatesNotReady, false",
+        "true, False, ContainersNotReady, false",
+        "false, False, , false",
+        "true, True, , false"
+    })
+    void aHostIsLostIfOnlyTheNodeControllerSaysThatThePodIsNotReady(
+            boolean isContainerReady, String ready, String reason, boolean isLost) {
+        Pod pod =
+                new PodBuilder()
+                        .withNewStatus()
+                        .addNewCondition()
+                        .withType("Ready")
+                        .withStatus(ready)
+                        .withReason(reason)
+                        .endCondition()
+                        .addNewContainerStatus()
+                        .withName("node")
+                        .withReady(isContainerReady)
+                        .endContainerStatus()
+                        .endStatus()
+                        .build();
+
+        assertThat(new PodStatusView(pod).hasLostHost()).isEqualTo(isLost);
     }
 }
