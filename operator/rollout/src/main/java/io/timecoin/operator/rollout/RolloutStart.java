@@ -53,7 +53,7 @@ final class RolloutStart {
                 context, one -> !isFailedCanary(context, one) && !hasFailedRestart(context, one));
     }
 
-    /** Nor is one that a restart broke, or the next restart would go on to the others. */
+    /** Nor is one that a restart broke, or a restart that does not fix it would pass. */
     private static boolean hasFailedRestart(ReconcileContext context, Masternode masternode) {
         return context.isRevert()
                 && context.rollout()

@@ -41,14 +41,6 @@ class PodPoliciesIT {
             MASTERNODES
                     + "  console: {enabled: true}\n  backup: {schedule: '@daily', claimName: backups}\n";
 
-    private static final String LIMIT_RANGE =
-            """
-            apiVersion: v1
-            kind: LimitRange
-            metadata: {name: team, namespace: %s}
-            spec: {limits: [{type: Container, maxLimitRequestRatio: {cpu: 2, memory: 2}}]}
-            """;
-
     @AutoClose private TestCluster cluster;
 
     @BeforeAll
@@ -170,7 +162,14 @@ class PodPoliciesIT {
 
     /** The namespace enforces the restricted Pod Security Standard already. */
     private static void restrict(ApiServer.Running server, TestCluster cluster) {
-        server.apply(LIMIT_RANGE.formatted(cluster.namespace()));
+        server.apply(
+                """
+                apiVersion: v1
+                kind: LimitRange
+                metadata: {name: team, namespace: %s}
+                spec: {limits: [{type: Container, maxLimitRequestRatio: {cpu: 2, memory: 2}}]}
+                """
+                        .formatted(cluster.namespace()));
         cluster.limit(TestObjects.quota(cluster.namespace(), "limits.cpu", "100"));
         cluster.createClaim("backups");
     }

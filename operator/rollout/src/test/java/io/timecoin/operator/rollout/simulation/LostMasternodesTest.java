@@ -125,7 +125,8 @@ class LostMasternodesTest {
 
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).hasSize(2);
 
-        assertThat(scenario.network.names()).filteredOn(scenario.network::isLive).hasSize(6);
+        assertThat(scenario.rollout().failedMasternodes()).contains("free-0");
+        assertThat(scenario.operator.violations()).isEmpty();
     }
 
     @Test
