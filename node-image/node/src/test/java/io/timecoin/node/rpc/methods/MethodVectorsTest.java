@@ -194,11 +194,12 @@ class MethodVectorsTest {
         return rpc.answer(request, _ -> true, DIRECT).orElseThrow();
     }
 
-    /** Removes this node's additions: the machine-readable reason of errors, and the seat and node id of masternodes. */
+    /** Removes this node's additions: the machine-readable reason of errors, the seat and node id of masternodes, and the fee by size. */
     private static JsonNode withoutAdditions(JsonNode answer) {
         answer.findParents("seat")
                 .forEach(
                         masternode -> ((ObjectNode) masternode).remove(List.of("seat", "node_id")));
+        answer.findParents("sizefee").forEach(info -> ((ObjectNode) info).remove("sizefee"));
         if (answer.path("error") instanceof ObjectNode error) {
             assertThat(error.remove("data").path("reason").isTextual()).isTrue();
         }
