@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Checks liveness in every run, alongside the checkers of safety: every node of a healthy network advances within a bounded
- * time after the last fault (consensus.md, Guarantees, guarantee 3).
+ * time after the last fault (consensus.md, Guarantees).
  */
 final class LivenessChecker {
     /** Step timeouts may have grown to eight seconds when a fault ends; the next round or two must then decide. */

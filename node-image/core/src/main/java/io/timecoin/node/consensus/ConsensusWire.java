@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts consensus messages to and from protocol v1 with its extension fields (consensus.md, Blocks, Wire). A voter
+ * Converts consensus messages to and from protocol v1 with its extension fields (protocol.md, Messages). A voter
  * is identified by its key in hex; a nil vote has the zero hash and {@code approve} set to false.
  */
 public final class ConsensusWire {

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Determines which blocks the node is missing (consensus.md, Blocks: sync comes first).
+ * Determines which blocks the node is missing (consensus.md, Slots).
  *
  * <p>At startup it queries every peer's height until a quorum of voters (including itself) has responded, for at most
  * {@link SyncSettings#askAtMost}. Only a height proved by a certificate counts. {@link BlockFetcher} downloads the

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The settings of block sync.
  *
- * @param askAtMost how long a starting node queries its peers' heights before it joins consensus (consensus.md, Blocks)
+ * @param askAtMost how long a starting node queries its peers' heights before it joins consensus (consensus.md, Slots)
  * @param requestTimeout how long a peer may take to respond before the request is reassigned
  * @param trusted a block that the chain must contain
  * @param keptBlocks number of latest blocks to retain; older ones are not backfilled

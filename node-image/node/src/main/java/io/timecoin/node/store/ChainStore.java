@@ -264,7 +264,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /**
      * Records that the rollout of this version is complete, and runs the format migrations that wait for that
-     * (rollouts.md, When it fails).
+     * (rollout-reference.md, Failures).
      */
     public void finalizeVersion(String version) {
         writer.migrateIfDue(new StorageFormats.Trigger.RolloutComplete());

@@ -8,7 +8,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.Optional;
 
-/** Acts on the annotation that aborts a rollout (rollouts.md, Abort a rollout). */
+/** Acts on the annotation that aborts a rollout (rollout-reference.md, Abort a rollout). */
 final class AbortHandler {
     private static final String CAUSE = "aborted by the annotation " + AbortAnnotation.ANNOTATION;
 

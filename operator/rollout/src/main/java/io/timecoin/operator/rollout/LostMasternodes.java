@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Excuses the masternodes that go away for a cause that cannot be the rollout's, because they run the stable revision (rollouts.md, When it
- * fails). They count as down, so the waves continue only as far as the quorum allows.
+ * Excuses the masternodes that go away for a cause that cannot be the rollout's, because they run the stable revision (rollout-reference.md,
+ * Failures). They count as down, so the waves continue only as far as the quorum allows.
  */
 final class LostMasternodes {
     private LostMasternodes() {}

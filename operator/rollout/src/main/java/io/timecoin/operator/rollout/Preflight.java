@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the new image check the settings of each changed or restarting pool before the first wave (rollouts.md, Preflight). The platform
+ * Has the new image check the settings of each changed or restarting pool before the first wave (rollout-reference.md, Preflight). The platform
  * runs the checks that the stored status asks for, and reports their results in its observation.
  */
 public final class Preflight {

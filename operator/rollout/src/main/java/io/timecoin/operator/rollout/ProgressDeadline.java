@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 
 /** Decides how long a rollout may wait for its gates, its masternodes and the quorum before it fails. */
 final class ProgressDeadline {
-    /** Longer than the restart of any healthy wave (rollouts.md, When it fails). */
+    /** Longer than the restart of any healthy wave (rollout-reference.md, Failures). */
     private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
 
-    /** The time that the final gate gets beyond its duration on a healthy network (rollouts.md). */
+    /** The time that the final gate gets beyond its duration on a healthy network (rollout-reference.md). */
     private static final Duration FINAL_MARGIN = Duration.ofMinutes(5);
 
     private ProgressDeadline() {}

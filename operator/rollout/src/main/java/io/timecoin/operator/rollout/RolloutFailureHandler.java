@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Handles a failed rollout (rollouts.md, When it fails).
+ * Handles a failed rollout (rollout-reference.md, Failures).
  *
  * <ol>
  *   <li>Its revision is not retried.

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Adds and removes masternodes to match {@code replicas} (consensus.md, Blocks): one at a time, additions first, and
+ * Adds and removes masternodes to match {@code replicas} (scaling.md): one at a time, additions first, and
  * never while the chain is halted. During a rollout, only removals and their replacements continue ({@link RemovalPrecedence}).
  *
  * <ol>

@@ -111,7 +111,7 @@ public interface NodeQuery {
     }
 
     /**
-     * The result of finalizing a node's version after its rollout (rollouts.md, When it fails).
+     * The result of finalizing a node's version after its rollout (rollout-reference.md, Failures).
      *
      * @param version the finalized version
      * @param changed false if it was already final

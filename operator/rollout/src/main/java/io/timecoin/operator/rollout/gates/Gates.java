@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Evaluates the gates (rollouts.md, Gates) and estimates how long they take. */
+/** Evaluates the gates (rollout-reference.md, Gates) and estimates how long they take. */
 public final class Gates {
     private Gates() {}
 

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Groups the masternodes into ordered waves (rollouts.md, Waves). With AllAtOnce they form one. Otherwise, three limits
+ * Groups the masternodes into ordered waves (rollout-reference.md, Waves). With AllAtOnce they form one. Otherwise, three limits
  * apply:
  *
  * <ol>

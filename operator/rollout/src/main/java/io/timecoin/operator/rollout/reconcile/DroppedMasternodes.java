@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the masternodes that the spec has dropped, and that scaling removes ahead of a rollout (rollouts.md, Scaling). */
+/** Finds the masternodes that the spec has dropped, and that scaling removes ahead of a rollout (scaling.md). */
 public final class DroppedMasternodes {
     private DroppedMasternodes() {}
 

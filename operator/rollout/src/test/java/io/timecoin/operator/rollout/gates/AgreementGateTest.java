@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** When the agreement gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the agreement gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class AgreementGateTest extends GateFixture {
     @Test
     void failsPermanentlyOnAFork() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** When the blocks gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the blocks gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class BlocksGateTest extends GateFixture {
     @Test
     void failsUntilMinAdvanceIsReached() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The gates together (rollouts.md, Gates). */
+/** The gates together (rollout-reference.md, Gates). */
 class GatesTest extends GateFixture {
     @Test
     void healthyNetworkPassesEveryGate() {

@@ -7,7 +7,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.ContainerState;
 import org.junit.jupiter.api.Test;
 
-/** When the handshakes gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the handshakes gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class HandshakesGateTest extends GateFixture {
     @Test
     void failsIfAPeerIsNotConnected() {

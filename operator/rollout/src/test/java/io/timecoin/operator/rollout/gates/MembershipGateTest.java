@@ -2,7 +2,7 @@ package io.timecoin.operator.rollout.gates;
 
 import org.junit.jupiter.api.Test;
 
-/** When the membership gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the membership gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class MembershipGateTest extends GateFixture {
     @Test
     void failsIfNodesDisagreeOnTheActiveCount() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the payments gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the payments gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class PaymentsGateTest extends GateFixture {
 
     private static final String NO_PROBE =

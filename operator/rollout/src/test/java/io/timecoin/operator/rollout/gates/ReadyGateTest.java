@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.operator.rollout.network.Masternode;
 import org.junit.jupiter.api.Test;
 
-/** When the ready gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the ready gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class ReadyGateTest extends GateFixture {
     @Test
     void failsIfThePlatformReportsNotReady() {

@@ -3,7 +3,7 @@ package io.timecoin.operator.rollout.gates;
 import io.timecoin.crds.v1alpha1.status.GateBaseline;
 import org.junit.jupiter.api.Test;
 
-/** When the stability gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the stability gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class StabilityGateTest extends GateFixture {
     @Test
     void failsIfAConnectionIsYoungerThanStableFor() {

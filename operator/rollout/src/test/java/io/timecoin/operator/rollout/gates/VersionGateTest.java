@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When the version gate passes and fails, and what it reports (rollouts.md, Gates). */
+/** When the version gate passes and fails, and what it reports (rollout-reference.md, Gates). */
 class VersionGateTest extends GateFixture {
     @Test
     void failsOnAnotherRevision() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How masternodes are grouped into waves (rollouts.md, Waves). */
+/** How masternodes are grouped into waves (rollout-reference.md, Waves). */
 class PlannerTest {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final String OLD = "old";

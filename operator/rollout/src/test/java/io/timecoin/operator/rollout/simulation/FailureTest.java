@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Failed rollouts (rollouts.md, When it fails). */
+/** Failed rollouts (rollout-reference.md, Failures). */
 class FailureTest {
     private static final TimeNetworkSpec FOUR =
             Networks.withRollout(

@@ -43,7 +43,7 @@ public final class ManifestArgument {
         return withSizeConfirmed(applied);
     }
 
-    /** Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (rollouts.md, Scaling). */
+    /** Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (scaling.md). */
     private static TimeNetwork withSizeConfirmed(TimeNetwork network) {
         String size = Integer.toString(Masternodes.of(network.getSpec()).size());
         network.setMetadata(
