@@ -327,6 +327,71 @@ spec:
                       type: string
                     maxItems: 16
                     type: array
+                  nodeSelector:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: 'Node selector, as in a Pod. Default: the node selector
+                      and node affinity of the first pool.'
+                    maxProperties: 32
+                    type: object
+                  resources:
+                    description: 'CPU and memory, as in a Pod. Default: small requests,
+                      and the kinds of limits that the first pool sets.'
+                    properties:
+                      claims:
+                        description: Dynamic resource claims of the container.
+                        items:
+                          properties:
+                            name:
+                              description: Name of the resource claim.
+                              type: string
+                            request:
+                              description: Name of a request in the claim.
+                              type: string
+                          type: object
+                        type: array
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        description: 'Resource limits, such as memory: 1Gi.'
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        description: 'Resource requests, such as cpu: 100m.'
+                        type: object
+                    type: object
+                  tolerations:
+                    description: 'Tolerations, as in a Pod. Default: those of the
+                      first pool.'
+                    items:
+                      properties:
+                        effect:
+                          description: Taint effect to match; empty matches all.
+                          type: string
+                        key:
+                          description: Taint key to match; empty matches all.
+                          type: string
+                        operator:
+                          description: Equal or Exists.
+                          type: string
+                        tolerationSeconds:
+                          description: How long a NoExecute taint is tolerated; forever
+                            if unset.
+                          type: integer
+                        value:
+                          description: Taint value to match.
+                          type: string
+                      type: object
+                    maxItems: 16
+                    type: array
                 type: object
               deregistered:
                 default: false
@@ -1279,7 +1344,8 @@ spec:
                           type: string
                         size:
                           default: 10Gi
-                          description: Size of the volume. It can grow but not shrink.
+                          description: Size of the volume. A smaller value applies
+                            only to new volumes.
                           maxLength: 12
                           pattern: ^[1-9][0-9]{0,9}(Ki|Mi|Gi|Ti|k|M|G|T)?$
                           type: string
@@ -2080,11 +2146,6 @@ spec:
                 || (has(p.storage.storageClassName) == has(o.storage.storageClassName)
                 && (!has(p.storage.storageClassName) || p.storage.storageClassName
                 == o.storage.storageClassName))))
-            - fieldPath: .masternodes
-              message: storage size of a pool may grow, not shrink
-              rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
-                || quantity(p.storage.size).compareTo(quantity(o.storage.size)) >=
-                0))
             - message: loadBalancerSourceRanges needs type LoadBalancer
               rule: (self.rpc.service.type == 'LoadBalancer' || !has(self.rpc.service.loadBalancerSourceRanges))
                 && (self.p2p.service.type == 'LoadBalancer' || !has(self.p2p.service.loadBalancerSourceRanges))
@@ -2730,6 +2791,12 @@ spec:
                   image:
                     description: Image of the revision.
                     type: string
+                  lostMasternodes:
+                    description: Excused masternodes whose Pod or host went away during
+                      the rollout. They keep the stable revision until the last wave.
+                    items:
+                      type: string
+                    type: array
                   missedSlots:
                     description: Slots missed since the rollout began.
                     type: integer
@@ -2772,6 +2839,10 @@ spec:
                     - since
                     - step
                     type: object
+                  restartRequest:
+                    description: Hash of the restart requests, as of kubectl rollout
+                      restart or Reloader, that this rollout covers.
+                    type: string
                   revision:
                     description: Revision being rolled out.
                     type: string
