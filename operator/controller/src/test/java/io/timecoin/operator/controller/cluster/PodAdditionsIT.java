@@ -2,6 +2,7 @@ package io.timecoin.operator.controller.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
@@ -38,6 +39,21 @@ class PodAdditionsIT {
             assertThat(cluster.podIds()).isEqualTo(before);
 
             cluster.apply(TestCluster.YAML.replace(POOL, ADDITIONS), Behaviour.GOOD);
+
+            assertThat(cluster.awaitCondition("RolloutComplete", "ObjectMissing").getMessage())
+                    .contains("ConfigMap mine");
+            assertThat(cluster.podIds()).isEqualTo(before);
+
+            cluster.client
+                    .resource(
+                            new ConfigMapBuilder()
+                                    .withNewMetadata()
+                                    .withName("mine")
+                                    .withNamespace(cluster.namespace())
+                                    .endMetadata()
+                                    .addToData("level", "info")
+                                    .build())
+                    .create();
 
             cluster.awaitTrue("with a sidecar", () -> hasSidecar(cluster, "free-0"));
             cluster.await("complete", TestCluster::isComplete);
