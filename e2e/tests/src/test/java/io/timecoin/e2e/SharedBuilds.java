@@ -15,7 +15,9 @@ public final class SharedBuilds implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        if (Boolean.getBoolean("builds.first")) {
+        // The unit tests of this module get the property too, and use no build.
+        if (Boolean.getBoolean("builds.first")
+                && context.getRequiredTestClass().getName().endsWith("IT")) {
             context.getRoot().getStore(STORE).computeIfAbsent(SharedBuilds.class, _ -> build());
         }
     }
