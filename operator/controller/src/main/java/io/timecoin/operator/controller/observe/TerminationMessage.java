@@ -49,7 +49,7 @@ public final class TerminationMessage {
                                                 : "$0"));
     }
 
-    /** The rest of a long value, such as a PEM file, no longer shows which variable it came from. */
+    /** The rest of a long value, such as a PEM file, does not show which variable it came from. */
     private static boolean hasLostItsStart(ContainerStateTerminated ended, String output) {
         return Objects.equals(ended.getExitCode(), REFUSED_SETTINGS)
                 && !output.contains(ERROR_PREFIX)
