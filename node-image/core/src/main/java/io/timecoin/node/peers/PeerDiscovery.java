@@ -69,6 +69,17 @@ final class PeerDiscovery {
         }
     }
 
+    /**
+     * Whether to request addresses from a peer that has just connected. Each answer lists all voters, so only the first
+     * peers are asked. A dialled non-voter may be the only way to a missing voter: unlike a voter, it relays no notices.
+     */
+    boolean isWorthAsking(Session peer) {
+        return sessions.ready().size() <= settings.candidates().wantedPeers()
+                || (peer.isOutbound()
+                        && !members.contains(peer.nodeId().orElseThrow())
+                        && lacksMember());
+    }
+
     /** Tries the next address. */
     void onDue() {
         boolean lacksMember = lacksMember();

@@ -123,10 +123,7 @@ final class ReadyPeers {
         } else {
             ping(session, now);
         }
-        // Each answer lists all voters, so only the first peers are asked. While a voter is
-        // missing, PeerDiscovery asks the others.
-        if (session.hello.isEmpty()
-                || sessions.ready().size() <= context.settings().candidates().wantedPeers()) {
+        if (session.hello.isEmpty() || context.discovery().isWorthAsking(session)) {
             out.add(new PeerEffect.Send(session.id, new GetPeers()));
         }
     }

@@ -30,10 +30,29 @@ class PeerExchangeTest {
     private final RunningTable table = actors.table(actors.lowest);
 
     @Test
-    void everyReadyPeerOfOursIsAskedForAddresses() {
-        ConnectionId id = actors.dialIn(table, actors.highest);
+    void onlyTheFirstEightPeersAreAskedForAddresses() {
+        List<Integer> requests =
+                nodes("watch-").stream()
+                        .map(node -> table.sent(actors.dialIn(table, node), GetPeers.class).size())
+                        .toList();
 
-        assertThat(table.sent(id, GetPeers.class)).hasSize(1);
+        assertThat(requests).containsExactly(1, 1, 1, 1, 1, 1, 1, 1, 0, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void aSeedThatConnectsLateIsAskedForAMissingVoter(boolean isVoterConnected, int requests) {
+        RunningTable follower =
+                actors.table(actors.lowest, PeerSettings.defaults(), List.of(actors.highest.id()));
+        follower.configure(Actors.configured(actors.middle));
+        nodes("sibling-").forEach(node -> actors.dialIn(follower, node));
+        if (isVoterConnected) {
+            actors.dialIn(follower, actors.highest);
+        }
+
+        ConnectionId seed = actors.answerDial(follower, actors.middle);
+
+        assertThat(follower.sent(seed, GetPeers.class)).hasSize(requests);
     }
 
     @Test
