@@ -143,7 +143,7 @@ record ClusterNetwork(
                         cluster.option(),
                         cluster.option(),
                         name,
-                        kubectl.isEmpty() ? "" : " (after " + kubectl + ")");
+                        kubectl.isEmpty() ? "" : "\nfor kubectl, first run:\n" + kubectl);
     }
 
     @Override
