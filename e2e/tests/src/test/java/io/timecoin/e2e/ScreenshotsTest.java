@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,13 @@ class ScreenshotsTest {
 
     /** In pixels, below the last element of a screenshot. */
     private static final int MARGIN = 20;
+
+    private static final Pattern SLOW_PING = Pattern.compile("ping (?!\\d{1,2}(\\.\\d+)? ms)");
+
+    /** The tile, the latest block and six masternodes, all at one height. */
+    private static final Pattern ONE_HEIGHT =
+            Pattern.compile(
+                    "(?s)Height\\s+(\\d+)\\s.*Latest blocks\\s+\\1\\s(.*?\\s\\1\\s+[0-9a-f]{12}\\s){6}");
 
     private final Timenet timenet;
 
@@ -50,13 +58,23 @@ class ScreenshotsTest {
             ConsoleScenarios.follow(page, "Connections");
             assertThat(page.locator("#established")).hasText("15");
             assertThat(page.locator(".matrix")).not().containsText("no ping yet");
+            // The first pings are sent while six JVMs start, and take far longer than later ones.
+            Eventually.await(
+                    "the pings of an idle network",
+                    () -> !SLOW_PING.matcher(page.locator(".matrix").innerText()).find());
             assertThat(page.locator(".verdict.well")).isVisible();
             capture(page, "connections", ".legend");
 
             ConsoleScenarios.follow(page, "Overview");
             assertThat(page.locator("#connections")).isVisible();
             assertThat(page.locator(".verdict.well")).isVisible();
-            capture(page, "overview", "main");
+            Eventually.await(
+                    "an overview between two blocks",
+                    () -> {
+                        boolean wasLevel = showsOneHeight(page);
+                        capture(page, "overview", "main");
+                        return wasLevel && showsOneHeight(page);
+                    });
 
             ConsoleScenarios.follow(page, "Rollout");
             StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.4.1");
@@ -74,6 +92,10 @@ class ScreenshotsTest {
                 timenet.file("six.yaml"),
                 example.replace("name: mixed-tiers", "name: testnet")
                         .replace("stableFor: 4s", "stableFor: 20s"));
+    }
+
+    private static boolean showsOneHeight(Page page) {
+        return ONE_HEIGHT.matcher(page.locator("main").innerText()).find();
     }
 
     private static boolean isLateInWave(Page page) {
