@@ -151,6 +151,14 @@ abstract class FaultScenarios {
             NodeProcess.run("umount", data.toString());
             timenet.run("start", "gold-0").succeeded();
         }
+        // Its disk is new again, and the following tests need it as a voter that has its data.
+        Eventually.await(
+                "gold-0 to approve payments again",
+                () ->
+                        nodes.getFirst()
+                                .status()
+                                .filter(status -> status.payments().approves())
+                                .isPresent());
     }
 
     private boolean mounts(String... command) {

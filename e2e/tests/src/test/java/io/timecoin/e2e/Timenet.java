@@ -24,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +37,9 @@ public final class Timenet implements Reportable {
     private static final int FIRST_BASE = 20_000;
 
     private static final int LAST_BASE = 32_700;
+
+    /** Blocks are taken in turn: a network keeps dialling the ports of a guest that has left it. */
+    private static final AtomicInteger NEXT_BLOCK = new AtomicInteger();
 
     private static final String PASSPHRASE = "of a test";
 
@@ -302,7 +306,9 @@ public final class Timenet implements Reportable {
     }
 
     private static ServerSocket freePorts() {
-        return IntStream.iterate(FIRST_BASE, base -> base < LAST_BASE, base -> base + PORTS)
+        int blocks = (LAST_BASE - FIRST_BASE) / PORTS;
+        return IntStream.generate(() -> FIRST_BASE + NEXT_BLOCK.getAndIncrement() % blocks * PORTS)
+                .limit(blocks)
                 .boxed()
                 .flatMap(base -> hold(base).stream())
                 .findFirst()
