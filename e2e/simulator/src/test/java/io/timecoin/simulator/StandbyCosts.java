@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts what one block and one round of heartbeats cost each node of a simulated network with standbys (benchmarks.md, Standbys).
+ * Counts what one block and one round of heartbeats cost each node of a simulated network with standbys.
  * All nodes run the real core, and the counts do not depend on the machine.
  */
 public final class StandbyCosts implements NetworkObserver {
