@@ -99,11 +99,22 @@ abstract class RolloutScenarios {
         assertThat(nodes.getFirst().height()).isGreaterThan(before);
         assertOneHash();
 
-        timenet.run("rollback").succeeded();
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.4.0"));
+        rollBackBesideAPortScanner();
 
         assertJsonOpensTheNetwork();
         assertTheStatusOfAnIdleSupervisorIsCurrent();
+    }
+
+    private void rollBackBesideAPortScanner() {
+        PortScanner.during(
+                timenet.peerPorts(MASTERNODES), () -> timenet.run("rollback").succeeded());
+
+        assertThat(nodes)
+                .extracting(node -> node.status().orElseThrow())
+                .allSatisfy(node -> {
+                    assertThat(node.version()).isEqualTo("1.4.0");
+                    assertThat(node.handshakes().failedWithStrangers()).isPositive();
+                });
     }
 
     private void assertTheStatusOfAnIdleSupervisorIsCurrent() {

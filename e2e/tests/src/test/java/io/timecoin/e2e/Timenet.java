@@ -94,6 +94,11 @@ public final class Timenet implements Reportable {
         return IntStream.range(0, count).mapToObj(slot -> new Node(rpc(slot))).toList();
     }
 
+    /** The ports on which the first masternodes listen for peers. */
+    List<Integer> peerPorts(int count) {
+        return IntStream.range(0, count).mapToObj(new PortBlock(portBase())::p2p).toList();
+    }
+
     /** The address and cookie of each masternode. */
     List<NodeAccess> access() {
         return new NetworkFolder(stateFolder())

@@ -84,7 +84,7 @@ final class StatusView {
                 seconds(startedAt, now),
                 synced,
                 driver.halted(),
-                clockOffsetMillis(snapshot),
+                snapshot.clockOffset(chain::isVoter).toMillis(),
                 readiness.at(now),
                 readiness.payments(),
                 sync,
@@ -121,15 +121,6 @@ final class StatusView {
                                 .orElse(chain.head().hash().toHex()),
                         addresses,
                         chain.recovery().reached().stream().map(RecoveryId::toString).toList()));
-    }
-
-    private static long clockOffsetMillis(PeersSnapshot snapshot) {
-        List<Duration> offsets =
-                snapshot.peers().stream()
-                        .flatMap(peer -> peer.clockOffset().stream())
-                        .sorted()
-                        .toList();
-        return offsets.isEmpty() ? 0 : offsets.get(offsets.size() / 2).toMillis();
     }
 
     private String tier(PublicKey own) {
@@ -176,7 +167,8 @@ final class StatusView {
                 counters.completed(),
                 counters.failed(),
                 counters.refused(),
-                counters.duplicates());
+                counters.duplicates(),
+                counters.failedWithStrangers());
     }
 
     private NodeStatus.Peer peerStatus(PeerStatus peer, Instant now) {

@@ -308,7 +308,7 @@ final class HandshakeDriver {
                     new PeerReport.ConnectionRefused(
                             session.id, session.remote, why.reason(), why.detail()));
         } else {
-            counts.failed();
+            counts.failed(isStranger(session));
             out.add(
                     new PeerReport.HandshakeFailed(
                             session.id,
@@ -329,6 +329,11 @@ final class HandshakeDriver {
                 dialer.onFailure(session.remote, why.detail());
             }
         }
+    }
+
+    /** Anyone can dial in under any identity, or announce an address. */
+    private boolean isStranger(Session session) {
+        return !session.isOutbound() || targets.expected(session.remote).isEmpty();
     }
 
     private static Refused noRoom() {

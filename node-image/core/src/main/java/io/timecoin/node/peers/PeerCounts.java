@@ -11,6 +11,7 @@ final class PeerCounts {
     private long begun;
     private long completed;
     private long failed;
+    private long failedWithStrangers;
     private long refused;
     private long duplicates;
     private long connectionsLost;
@@ -23,8 +24,11 @@ final class PeerCounts {
         completed++;
     }
 
-    void failed() {
+    void failed(boolean isStranger) {
         failed++;
+        if (isStranger) {
+            failedWithStrangers++;
+        }
     }
 
     void refused() {
@@ -45,6 +49,13 @@ final class PeerCounts {
 
     PeerCounters counters() {
         return new PeerCounters(
-                begun, completed, failed, refused, duplicates, connectionsLost, closed);
+                begun,
+                completed,
+                failed,
+                failedWithStrangers,
+                refused,
+                duplicates,
+                connectionsLost,
+                closed);
     }
 }

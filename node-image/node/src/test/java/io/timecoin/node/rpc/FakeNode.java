@@ -84,7 +84,7 @@ public final class FakeNode implements NodeQuery {
             "lastHeartbeat":null,"lastApproval":null,"lastProbe":null}],\
             "tiers":[{"tier":"Gold","masternodes":1,"active":1,"uptime":0.5,"witnesses":1.0,\
             "belowUptime":1}]},\
-            "handshakes":{"begun":3,"completed":2,"failed":1,"refused":4,"duplicates":5},\
+            "handshakes":{"begun":3,"completed":2,"failed":1,"refused":4,"duplicates":5,"failedWithStrangers":1},\
             "connectionsLost":6,\
             "peers":[{"nodeId":"%2$s","name":"free-0","address":"127.0.0.1:24100",\
             "direction":"Outbound","encrypted":true,"connectedSeconds":9.5,"height":0,"version":"1.0.0",\

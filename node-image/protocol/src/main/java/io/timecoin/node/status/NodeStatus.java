@@ -19,7 +19,7 @@ import java.util.OptionalDouble;
  * @param version the tag of the running image, such as {@code 1.0.1}
  * @param tier the tier's name, or {@link #NO_TIER}
  * @param clockOffsetMillis median lower bound on how far the peers' clocks are ahead of this node's, in milliseconds; 0
- *     until a peer has reported its time
+ *     until a peer has reported its time. Only voters count, once one of them has
  * @param synced whether the node has caught up with its peers, if it has any, and has not halted
  * @param halted why the node has stopped signing, if it has; a sentence fragment
  * @param readiness whether the node is ready
@@ -372,10 +372,25 @@ public record NodeStatus(
         }
     }
 
-    /** Handshake counters since process start. Resolved duplicates count as completed; refused dials do not. */
+    /**
+     * Handshake counters since process start. Resolved duplicates count as completed; refused dials do not.
+     *
+     * @param failedWithStrangers those of the failed ones that anyone can cause: all but the dials of a peer that is
+     *     configured with its node ID. 0 before release 1.4.0
+     */
     public record Handshakes(
-            long begun, long completed, long failed, long refused, long duplicates) {
+            long begun,
+            long completed,
+            long failed,
+            long refused,
+            long duplicates,
+            long failedWithStrangers) {
         public static final Handshakes NONE = new Handshakes(0, 0, 0, 0, 0);
+
+        /** Creates counters without failures that strangers caused. */
+        public Handshakes(long begun, long completed, long failed, long refused, long duplicates) {
+            this(begun, completed, failed, refused, duplicates, 0);
+        }
     }
 
     /** Which side opened a connection, as the reporting node sees it. */

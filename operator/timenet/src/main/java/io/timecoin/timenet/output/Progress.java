@@ -34,9 +34,9 @@ public final class Progress {
         }
     }
 
-    /** A log would get a line for each tenth of a second that a gate counts. */
+    /** A log would get a line for each tenth of a second that a gate counts, and for each new start of its count. */
     private static String withoutTimes(String line) {
-        return line.replaceAll("\\d+\\.\\ds\\b", "");
+        return line.replaceAll("\\d+\\.\\ds\\b|since \\S+Z", "");
     }
 
     /** Prints a permanent line. */

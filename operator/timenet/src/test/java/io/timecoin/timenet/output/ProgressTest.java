@@ -24,6 +24,16 @@ class ProgressTest {
     }
 
     @Test
+    void aLogGetsNoLineWhenOnlyATimeChanges() {
+        Progress progress = progress(false);
+
+        progress.show("undisturbed for 0.1s; 1 failed since 2026-11-01T00:00:00.250Z, expected 0");
+        progress.show("undisturbed for 0.2s; 1 failed since 2026-11-01T00:00:01Z, expected 0");
+
+        assertThat(text()).hasLineCount(1);
+    }
+
+    @Test
     void aPersonSeesOneLineThatChangesAndNeverWraps() {
         Progress progress = progress(true);
 

@@ -1,5 +1,6 @@
 package io.timecoin.node.peers.api;
 
+import io.timecoin.node.crypto.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A snapshot of the peer table.
@@ -24,6 +26,23 @@ public record PeersSnapshot(
     public PeersSnapshot {
         peers = List.copyOf(peers);
         missing = List.copyOf(missing);
+    }
+
+    /** Returns the median of how far the voters' clocks are ahead. Anyone can connect, so others count only if no voter has answered. */
+    public Duration clockOffset(Predicate<PublicKey> isVoter) {
+        return medianClockOffset(peer -> peer.publicKey().filter(isVoter).isPresent())
+                .or(() -> medianClockOffset(_ -> true))
+                .orElse(Duration.ZERO);
+    }
+
+    private Optional<Duration> medianClockOffset(Predicate<PeerInfo> counts) {
+        List<Duration> offsets =
+                peers.stream()
+                        .filter(status -> counts.test(status.peer()))
+                        .flatMap(status -> status.clockOffset().stream())
+                        .sorted()
+                        .toList();
+        return offsets.stream().skip(offsets.size() / 2).findFirst();
     }
 
     /**
@@ -60,6 +79,7 @@ public record PeersSnapshot(
      * @param begun connections opened, in both directions
      * @param completed completed handshakes, including those later found to be duplicates
      * @param failed failed handshakes
+     * @param failedWithStrangers those of the failed ones that were not dials of a peer configured with its node ID
      * @param refused connections that this node declined, e.g. no free slot, a ban or a self-connection
      * @param duplicates duplicate connections resolved
      * @param connectionsLost ready peers that disconnected, excluding duplicates
@@ -69,6 +89,7 @@ public record PeersSnapshot(
             long begun,
             long completed,
             long failed,
+            long failedWithStrangers,
             long refused,
             long duplicates,
             long connectionsLost,

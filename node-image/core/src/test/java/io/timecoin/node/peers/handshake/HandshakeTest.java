@@ -342,4 +342,34 @@ class HandshakeTest {
                 victim.capabilities(),
                 victim.listenAddress());
     }
+
+    @Test
+    void aFailedDialOfAPeerWithAConfiguredIdIsNotAStrangers() {
+        dialer.configure(Actors.configured(actors.highest));
+
+        actors.answerDial(dialer, Actors.address(actors.highest), actors.middle);
+
+        assertThat(dialer.counters().failed()).isEqualTo(1);
+        assertThat(dialer.counters().failedWithStrangers()).isZero();
+    }
+
+    @Test
+    void aFailedDialOfAnotherAddressIsAStrangers() {
+        dialer.configure(Actors.configured(actors.highest));
+
+        dialer.receiveBadLine(dialer.connected(Actors.address(actors.middle)), LineFault.TOO_LONG);
+
+        assertThat(dialer.counters().failedWithStrangers()).isEqualTo(1);
+    }
+
+    @Test
+    void whoeverDialsInAndFailsIsAStrangerWhateverAddressAndIdItShows() {
+        acceptor.configure(Actors.configured(actors.lowest));
+        ConnectionId id = acceptor.accept(Actors.address(actors.lowest).toString());
+
+        acceptor.receive(id, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(id)));
+        acceptor.receiveBadLine(id, LineFault.TOO_LONG);
+
+        assertThat(acceptor.counters().failedWithStrangers()).isEqualTo(1);
+    }
 }

@@ -12,7 +12,7 @@ import java.util.Comparator;
 final class Baselines {
     private Baselines() {}
 
-    /** The total handshakes of the checked masternodes since they started. */
+    /** The total handshakes of the checked masternodes since they started, without those that failed with strangers. */
     record Handshakes(long completed, long failed) {
         Handshakes since(GateBaseline from) {
             return new Handshakes(completed - from.handshakes(), failed - from.failedHandshakes());
@@ -33,7 +33,7 @@ final class Baselines {
                             .map(NodeStatus::handshakes)
                             .orElse(NodeStatus.Handshakes.NONE);
             completed += counted.completed();
-            failed += counted.failed();
+            failed += counted.failed() - counted.failedWithStrangers();
         }
         return new Handshakes(completed, failed);
     }

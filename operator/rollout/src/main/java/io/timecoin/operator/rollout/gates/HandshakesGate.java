@@ -12,8 +12,9 @@ import java.util.Optional;
 
 /**
  * Checks that each masternode has exactly one connection to each peer, and that enough handshakes succeeded since the
- * baseline. Pending handshakes and refused dials are not counted. On a shared chain the handshakes of other owners fail
- * too, so failures are ignored, and each checked masternode must be connected to one of their voters.
+ * baseline. Pending handshakes, refused dials and failures with strangers are not counted. On a shared chain the
+ * handshakes of other owners fail too, so failures are ignored, and each checked masternode must be connected to one of
+ * their voters.
  */
 final class HandshakesGate implements Gate {
     @Override

@@ -69,4 +69,31 @@ class HandshakesGateTest extends GateFixture {
 
         assertThat(evaluate().passes(GateName.HANDSHAKES)).isTrue();
     }
+
+    @Test
+    void ignoresHandshakesThatFailedWithStrangers() {
+        editStatus(
+                "gold-0",
+                status ->
+                        status.withObject("/handshakes")
+                                .put("failed", 50)
+                                .put("failedWithStrangers", 50));
+
+        assertThat(evaluate().isPassed()).isTrue();
+    }
+
+    @Test
+    void strangersDoNotHideAFailedDialOfAMasternode() {
+        editStatus(
+                "gold-0",
+                status ->
+                        status.withObject("/handshakes")
+                                .put("failed", 51)
+                                .put("failedWithStrangers", 50));
+
+        assertFails(
+                "handshakes: 1 of 4 failed since "
+                        + now.minusSeconds(10)
+                        + ", expected 100% to complete");
+    }
 }

@@ -108,7 +108,7 @@ final class EditSequence {
                         : new PreflightResult.Passed());
     }
 
-    /** @param withClusterEvents whether other tools also restart masternodes and prune ConfigMaps */
+    /** @param withClusterEvents whether other tools also restart masternodes, prune ConfigMaps and scan ports */
     void run(boolean withClusterEvents) {
         try {
             for (int i = 0; i < STEPS; i++) {
@@ -180,6 +180,10 @@ final class EditSequence {
             case 2, 3 -> {
                 pass(Duration.ofSeconds(cluster.nextInt(8)));
                 failOrRepairHost();
+            }
+            case 4 -> {
+                note("a port scanner");
+                network.nodes().forEach(node -> node.isScanned = true);
             }
             default -> {}
         }

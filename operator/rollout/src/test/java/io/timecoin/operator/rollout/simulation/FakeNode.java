@@ -41,6 +41,9 @@ final class FakeNode {
     long lastSigned;
     long missedSlots;
 
+    /** Whether a stranger fails a handshake with it every second. */
+    boolean isScanned;
+
     FakeNode(String name, String pool, Tier tier, Optional<String> zone) {
         this.name = name;
         this.pool = pool;

@@ -84,7 +84,7 @@ record FakeObserver(
                         seconds(node.upAt),
                         chain(node, foreign),
                         consensus(node),
-                        new NodeStatus.Handshakes(peers.size(), peers.size(), 0, 0, 0),
+                        handshakes(node, peers.size()),
                         0,
                         peers,
                         node.waitsToStop
@@ -93,6 +93,12 @@ record FakeObserver(
                                                 node.nodeId, node.ownName(), now, 1))
                                 : List.of())
                 .withSeats(seats(node));
+    }
+
+    private NodeStatus.Handshakes handshakes(FakeNode node, int completed) {
+        long strangers = node.isScanned ? (long) seconds(node.upAt) : 0;
+        return new NodeStatus.Handshakes(
+                completed + strangers, completed, strangers, 0, 0, strangers);
     }
 
     private static NodeStatus withCommit(NodeStatus status, String commit) {

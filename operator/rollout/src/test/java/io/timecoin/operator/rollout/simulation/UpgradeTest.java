@@ -47,6 +47,17 @@ class UpgradeTest {
     }
 
     @Test
+    void aPortScannerDoesNotDelayAnUpgrade() {
+        Scenario quiet = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
+        Scenario scanned = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
+
+        scanned.network.nodes().forEach(node -> node.isScanned = true);
+
+        assertThat(scanned.runUntil(RolloutStep.COMPLETE))
+                .isEqualTo(quiet.runUntil(RolloutStep.COMPLETE));
+    }
+
+    @Test
     void theFinalGateHasItsSamplesFromTheLastWave() {
         Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
 
