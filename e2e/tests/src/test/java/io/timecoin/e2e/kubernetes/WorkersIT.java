@@ -14,6 +14,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.MachineLock;
 import io.timecoin.e2e.SharedImages;
 import io.timecoin.e2e.Zip;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -139,8 +142,12 @@ class WorkersIT {
 
     @Test
     @Order(3)
-    void aCanaryIsHeldAndPromotedInWavesAndNoCallToTheRpcNodesFails() throws Exception {
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // includes the wait for the other classes
+    void aCanaryIsHeldAndPromotedInWavesAndNoCallToTheRpcNodesFails(MachineLock.Share machine)
+            throws Exception {
         addRpcNodes();
+        // Short of CPU, a block is late, and the nodes rightly answer BUSY.
+        machine.awaitExclusive();
 
         try (PayingClient client = clientOfRpcNodes()) {
             client.start();
