@@ -65,7 +65,14 @@ class ReleasedWalletTest {
                         AddressBook.EMPTY,
                         List.of(
                                 order(
-                                        "fca9d06a849a524f28dae6071df1fb764517947d476f9b549bf06a1c1885cdba"))));
+                                        "fca9d06a849a524f28dae6071df1fb764517947d476f9b549bf06a1c1885cdba"))),
+                new Release(
+                        "wallet-403b870a",
+                        List.of("TIME03E2AZfsjMbmdQKGvhpPA23SQNWCtQ9QnL"),
+                        AddressBook.EMPTY,
+                        List.of(
+                                order(
+                                        "c58530e2d505a558e5a233169bd36868dbe5f497d9b13e0480695acfa0029176"))));
     }
 
     private static Order order(String txid) {

@@ -74,7 +74,17 @@ class ReleasedNetworkTest {
                     182,
                     "c07444493eb53361db171ac0a48bfc51893a514cf3fd0b93d13357e50279fc57");
 
-    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-03T00:00:00Z");
+    /** The same steps, run by 1.4.0. */
+    private static final Release OF_1_4_0 =
+            new Release(
+                    "403b870a",
+                    "/fixture",
+                    "snapshot",
+                    5,
+                    88,
+                    "be144439829fd2fa95de0053ed391ec4090e1403049248b28c29683c1e42d98d");
+
+    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-04T00:00:00Z");
 
     static Stream<Release> releases() {
         return Stream.of(
@@ -94,11 +104,12 @@ class ReleasedNetworkTest {
                         "ecd9604e54b74ec5a4893cbd6d4472240adcd32adb673e81915f8d5fb06be70f"),
                 SEATED,
                 WITH_LATEST,
-                WITH_KNOWN_PEERS);
+                WITH_KNOWN_PEERS,
+                OF_1_4_0);
     }
 
     static Stream<Release> releasesWithArchive() {
-        return Stream.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS);
+        return Stream.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0);
     }
 
     @TempDir private Path folder;
