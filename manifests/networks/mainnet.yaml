@@ -13,7 +13,7 @@ kind: TimeNetwork
 metadata:
   name: mainnet
 spec:
-  image: time-node:1.4.0
+  image: time-node:1.5.0
   chain:
     network: Mainnet
     blockInterval: 10m

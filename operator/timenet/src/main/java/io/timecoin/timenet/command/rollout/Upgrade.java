@@ -22,7 +22,7 @@ public final class Upgrade extends RolloutCommand {
             required = true,
             paramLabel = "NAME:TAG",
             description =
-                    "The image, such as time-node:1.4.1; built from this checkout if missing.")
+                    "The image, such as time-node:1.5.1; built from this checkout if missing.")
     private String image = "";
 
     public Upgrade(CliContext context) {
