@@ -221,7 +221,10 @@ final class ChainChecker implements Checker {
                 || signatures.verify(
                         signed.voter(),
                         SignedBytes.vote(
-                                chainId,
+                                chain.at(certificate.height())
+                                        .membership()
+                                        .branch()
+                                        .votingId(chainId, certificate.height()),
                                 certificate.height(),
                                 certificate.round(),
                                 VoteStep.PRECOMMIT,

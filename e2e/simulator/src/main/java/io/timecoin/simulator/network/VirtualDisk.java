@@ -20,6 +20,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.sync.BlockSource;
@@ -56,6 +57,7 @@ public final class VirtualDisk {
 
     private long rebuiltFor;
     private RecoveryState recovery = RecoveryState.NONE;
+    private Optional<PendingRewind> rewind = Optional.empty();
     private long missedSlots;
     private Map<PublicKey, Duration> absences = Map.of();
     private ChainState head;
@@ -72,6 +74,8 @@ public final class VirtualDisk {
         if (through > 0) {
             payments.abstain(through);
         }
+        payments.keepOnlySigningState(height(), head.hash());
+        rewind = Optional.empty();
         startAtGenesis();
     }
 
@@ -81,7 +85,6 @@ public final class VirtualDisk {
         unspent.clear();
         transactions.clear();
         certified.clear();
-        payments.keepOnlySigningState();
         lowest = 1;
         rebuiltFor = 0;
         missedSlots = 0;
@@ -151,7 +154,9 @@ public final class VirtualDisk {
                 List.of(
                         new Write.SaveRecord(ConsensusRecord.committed(height()).toBytes()),
                         new Write.Abstain(0),
-                        new Write.Adopted(membership.number())));
+                        new Write.Adopted(membership.number()),
+                        new Write.RepairChecked(false),
+                        new Write.SaveRewind(Optional.of(PendingRewind.declaredAt(height())))));
     }
 
     /** Returns a copy with the signing state, like a snapshot of the volume. */
@@ -169,6 +174,7 @@ public final class VirtualDisk {
         record = snapshot.record;
         recordBefore = snapshot.recordBefore;
         recovery = snapshot.recovery;
+        rewind = snapshot.rewind;
     }
 
     /** Overrides the head's membership, although no block produces it. */
@@ -210,6 +216,10 @@ public final class VirtualDisk {
             case Write.DeleteReported(Hash txid, Hash awaited) ->
                     payments.deleteReported(txid, awaited);
             case Write.RepairEnded() -> payments.endRepair();
+            case Write.RepairChecked(boolean isSameBranch) -> payments.repairChecked(isSameBranch);
+            case Write.SavePayment(Transaction transaction) -> payments.savePayment(transaction);
+            case Write.SaveRewind(var declared) ->
+                    rewind = declared.map(kept -> PendingRewind.fromBytes(kept.toBytes()));
             case Write.ClearReported() -> payments.clearReported();
             case Write.Abstain(long through) -> payments.abstain(through);
             case Write.Adopted(long set) -> payments.adopt(set);
@@ -296,7 +306,8 @@ public final class VirtualDisk {
                 new StoredBlocks(),
                 outpoint -> Optional.ofNullable(unspent.get(outpoint)),
                 payments,
-                recovery);
+                recovery,
+                rewind);
     }
 
     /** Returns the output if it is unspent. */

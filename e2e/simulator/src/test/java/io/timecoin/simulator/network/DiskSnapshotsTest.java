@@ -26,7 +26,7 @@ class DiskSnapshotsTest {
     private static final Duration LONG_INTERVAL = Duration.ofMinutes(10);
     private static final String PROCEDURE = "time-node restore --rewind";
 
-    private final Simulation simulation = new Simulation(1, List.of());
+    private final Simulation simulation = new Simulation(2, List.of());
 
     @ParameterizedTest(name = "alone for {0} s, restarted meanwhile: {1}")
     @CsvSource({"0, false", "15, false", "15, true"})

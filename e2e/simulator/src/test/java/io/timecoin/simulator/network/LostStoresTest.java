@@ -83,6 +83,28 @@ class LostStoresTest {
         assertThat(node.disk().load().finality().adoptedBeforeRepair()).isZero();
     }
 
+    /** A leader includes a certificate only after a second, in which a chain that catches up decides dozens of blocks. */
+    @Test
+    void theAbstentionOutlastsTheFirstSecondsOfACatchUp() {
+        network.startAll();
+        network.run(Duration.ofSeconds(6));
+        network.crashAll();
+        VirtualNode node = network.node(0);
+        simulation.loseDisk(node);
+        network.run(Duration.ofHours(1));
+        network.startAll();
+
+        Duration abstained =
+                simulation.within(
+                        network,
+                        APPROVING,
+                        () -> payments(node).approves(),
+                        "it approves payments again");
+
+        assertThat(abstained).isGreaterThan(Duration.ofSeconds(3));
+        assertThat(node.height()).isLessThan(network.due());
+    }
+
     @Test
     void aRestartDoesNotEndTheAbstentionOfAMasternodeThatLostItsStore() {
         network.startAll();

@@ -1,6 +1,5 @@
 package io.timecoin.node.core;
 
-import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.consensus.CompactProposalBuffer;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.ConsensusPeers;
@@ -10,6 +9,7 @@ import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.sync.ConflictingVoters;
+import io.timecoin.node.core.sync.ReportedChains;
 import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -35,6 +35,8 @@ record BlockMessageRouter(
         ConsensusDriver driver,
         SyncDriver sync,
         ConflictingVoters conflicting,
+        ReportedChains reported,
+        RewindDriver rewind,
         ShutdownDriver shutdown,
         QueryResponder responder,
         Step<NodeEffect> step) {
@@ -56,7 +58,7 @@ record BlockMessageRouter(
 
     /** A mirror ignores messages for committed heights: it must not reply with a certificate that a rewind dropped. */
     private void route(ConnectionId from, ConsensusMessage message, long height) {
-        if (!sync.isMirror() || height > chain.height()) {
+        if ((!sync.isMirror() || height > chain.height()) && rewind.admits(from, message)) {
             consensus.received(from, message, height);
         }
     }
@@ -94,7 +96,7 @@ record BlockMessageRouter(
      * halts on two certificates for one height: after a rewind, any peer may hold a second one.
      */
     private void receivedCertificate(ConnectionId from, ConsensusMessage.BlockCommit commit) {
-        if (isVoter(from)) {
+        if (isVoter(from) && rewind.admits(from, commit)) {
             consensus.received(from, commit, commit.height());
         }
         // Block sync would download a block that is already here, and pause approvals meanwhile.
@@ -105,12 +107,14 @@ record BlockMessageRouter(
 
     void received(ConnectionId from, ExtensionMessage message) {
         switch (message) {
-            case GetChainStatus() -> step.add(new NodeAction.Send(from, chainStatus(true)));
+            case GetChainStatus() -> step.add(new NodeAction.Send(from, sync.chainStatus(true)));
             case ExtensionMessage.CompareHead(var head) ->
                     step.add(
                             new NodeAction.Send(
-                                    from, chainStatus(!head.equals(chain.head().hash()))));
+                                    from, sync.chainStatus(!head.equals(chain.head().hash()))));
             case ChainStatus status -> {
+                reported.add(from, status);
+                conflicting.check(from);
                 shutdown.heightReported(from, status.height());
                 sync.lowestReported(from, status.lowestHeight().orElse(1L));
                 proved(from, status.height(), status.certificate());
@@ -126,27 +130,14 @@ record BlockMessageRouter(
         }
     }
 
-    private ChainStatus chainStatus(boolean needsProof) {
-        if (sync.isMirror()) {
-            return new ChainStatus(0, chain.chainId(), Optional.empty(), Optional.empty());
-        }
-        return new ChainStatus(
-                chain.height(),
-                chain.head().hash(),
-                chain.block(chain.height())
-                        .filter(block -> needsProof && block.height() > 0)
-                        .map(block -> ConsensusWire.toWire(block.certificate())),
-                Optional.of(chain.lowest()).filter(lowest -> lowest > 1));
-    }
-
     private void proved(
             ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
         certificate.ifPresent(commit -> conflicting.check(from, commit));
-        if (conflicting.contains(from)) {
+        if (conflicting.contains(from) || reported.isAcrossRewind(from)) {
             sync.disregard(from);
             return;
         }
-        Optional<String> fault = sync.faultOfHeight(height, certificate);
+        Optional<String> fault = sync.faultOfHeight(from, height, certificate);
         if (fault.isPresent()) {
             step.add(new NodeReport.MessageRefused(from, fault.get()));
             sync.claimed(from, height);

@@ -29,6 +29,9 @@ final class ReadinessCheck {
     /** The wait for a block after which the chain counts as stalled; it outlasts several failed rounds. */
     private static final Duration STALL = Duration.ofSeconds(30);
 
+    private static final String AWAITS_REWIND =
+            "waits for the rewind block, which needs a quorum of voters that have restored this backup with --rewind, and clocks that agree within a minute";
+
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
@@ -93,6 +96,7 @@ final class ReadinessCheck {
             case NOT_A_VOTER -> Optional.of(describeNonVoter());
             case HALTED -> halted();
             case RECOVERY -> driver.suspended();
+            case REWIND -> sync.conflict().or(() -> Optional.of(AWAITS_REWIND));
             case BEHIND -> behind();
             case STORE_INCOMPLETE -> Optional.of(Payments.ABSTAINS);
             case HANDOVER -> Optional.of(finality.state().describeHandover());
@@ -199,6 +203,9 @@ final class ReadinessCheck {
         long from = driver.abstention().approvesFrom();
         if (obstacles.contains(ApprovalObstacle.NOT_A_VOTER)) {
             return "";
+        }
+        if (obstacles.contains(ApprovalObstacle.REWIND)) {
+            return "; before it approves payments, it " + AWAITS_REWIND;
         }
         if (obstacles.contains(ApprovalObstacle.STORE_INCOMPLETE) && chain.height() < from) {
             return "; it approves payments again at height " + from;

@@ -13,11 +13,9 @@ import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,14 +59,14 @@ final class Rebroadcaster {
      */
     private static final int MAX_CERTIFICATES_PER_ROUND = 16;
 
-    /** On a healthy network, a final payment is in a block within this many (finality.md, Capacity and limits). */
-    private static final int OVERDUE_AFTER_BLOCKS = 6;
+    /** A block has passed a payment over if its slot is this long after the certificate: a leader leaves out the newest ones. */
+    private static final Duration DUE_AFTER = Duration.ofSeconds(2);
 
     /** Certificates of overdue payments that all voters together send per round, or one each in a larger set. */
     private static final int MAX_OVERDUE_PER_ROUND = 64;
 
-    /** The slots of the latest blocks, oldest first. Those of a chain that catches up are in the past, and make nothing overdue. */
-    private final Deque<Instant> slots = new ArrayDeque<>();
+    /** The slot of the latest block. That of a chain that catches up is in the past, and makes nothing overdue. */
+    private Instant slot = Instant.EPOCH;
 
     private final FinalityChain chain;
     private final Mempool mempool;
@@ -128,15 +126,12 @@ final class Rebroadcaster {
 
     /** Notes the slot of a committed block. */
     void committed(Block block) {
-        slots.add(Instant.ofEpochSecond(block.header().timestamp()));
-        if (slots.size() > OVERDUE_AFTER_BLOCKS) {
-            slots.remove();
-        }
+        slot = Instant.ofEpochSecond(block.header().timestamp());
     }
 
     /**
-     * Broadcasts the certificates that peers may lack, least recently sent first: those of ended sets, and those of payments that blocks
-     * have passed over. A faulty voter may have completed a quorum for this node alone.
+     * Broadcasts the certificates that peers may lack, least recently sent first: those of ended sets, and those of payments that a block
+     * has passed over. A faulty voter may have completed a quorum for this node alone.
      */
     void broadcastCertificates() {
         withinLimit(
@@ -157,17 +152,16 @@ final class Rebroadcaster {
     private Stream<PendingTransaction> overdue() {
         return mempool.certified().stream()
                 .takeWhile(this::isOverdue)
-                .filter(pending -> pending.certificateSentAt().isBefore(slots.getLast()))
+                .filter(pending -> pending.certificateSentAt().isBefore(slot))
                 .limit(Math.max(1, MAX_OVERDUE_PER_ROUND / chain.members().size()));
     }
 
     private boolean isOverdue(PendingTransaction certified) {
-        return slots.size() == OVERDUE_AFTER_BLOCKS
-                && certified
-                        .state()
-                        .proof()
-                        .filter(proof -> proof.since().isBefore(slots.element()))
-                        .isPresent();
+        return certified
+                .state()
+                .proof()
+                .filter(proof -> proof.since().plus(DUE_AFTER).isBefore(slot))
+                .isPresent();
     }
 
     private void broadcastCertificate(PendingTransaction pending) {

@@ -9,9 +9,11 @@ import io.timecoin.node.finality.admission.PaymentSource;
 import io.timecoin.node.finality.api.BusyCause;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
+import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.mempool.AbandonedPayments;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
@@ -37,6 +39,7 @@ final class TransactionIntake {
     private final DoubleApprovalDetector doubles;
     private final MempoolAdmission admission;
     private final Certifier certifier;
+    private final LockHandover handover;
     private final Step<FinalityEffect> step;
     private final FinalityNotifier announcements;
 
@@ -52,6 +55,7 @@ final class TransactionIntake {
             DoubleApprovalDetector doubles,
             MempoolAdmission admission,
             Certifier certifier,
+            LockHandover handover,
             Step<FinalityEffect> step) {
         this.chain = chain;
         this.store = store;
@@ -64,6 +68,7 @@ final class TransactionIntake {
         this.doubles = doubles;
         this.admission = admission;
         this.certifier = certifier;
+        this.handover = handover;
         this.step = step;
         this.announcements = new FinalityNotifier(chain, outputs, step);
     }
@@ -97,6 +102,10 @@ final class TransactionIntake {
         if (isFinal) {
             dropConflicts(transaction, txid);
         }
+        if ((source == PaymentSource.CERTIFICATE || early.hasQuorum(txid))
+                && chain.standing() == Standing.CURRENT) {
+            dropOverruled(transaction, txid);
+        }
         PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
         Optional<SubmissionOutcome.Refused> refusal =
                 admission.check(new MempoolAdmission.Candidate(pending, source, isFinal));
@@ -117,7 +126,7 @@ final class TransactionIntake {
         }
         if (source != PaymentSource.STORE) {
             announcements.accepted(pending);
-        } else if (pending.isCertificateStored()) {
+        } else if (pending.isCertificateStored() && store.lockedAt(transaction).isPresent()) {
             // Its locks are on disk too, so a restart with a full mempool rewrites nothing.
             pending.approve();
         }
@@ -158,6 +167,10 @@ final class TransactionIntake {
         }
         boolean hasEvicted = !isFinal && evictFor(pending);
         kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
+        // On a pruned node, an orphan may be the replay of an old block's payment.
+        if (kept.isPresent() && !orphans.contains(pending)) {
+            handover.keep(transaction);
+        }
         mempool.add(pending);
         for (ApprovalBatch.Entry approval : early.take(txid)) {
             mempool.count(pending, approval);
@@ -179,5 +192,13 @@ final class TransactionIntake {
         mempool.conflicts(txid, transaction.spends()).stream()
                 .filter(rival -> !rival.isFinal())
                 .forEach(rival -> certifier.drop(rival, "a quorum has approved " + txid));
+    }
+
+    /** Only a recovery that accepts data loss lets the current set approve the rival of what an earlier one made final. */
+    private void dropOverruled(Transaction transaction, Hash txid) {
+        mempool.conflicts(txid, transaction.spends()).stream()
+                .filter(rival -> !rival.isCertified())
+                .forEach(
+                        rival -> certifier.drop(rival, "the current voters have approved " + txid));
     }
 }

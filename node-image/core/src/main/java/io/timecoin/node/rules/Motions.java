@@ -1,5 +1,6 @@
 package io.timecoin.node.rules;
 
+import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  *
  * @param voters all voters of the height, including this one
  * @param tookOver whether this voter has completed its lock handover
+ * @param lockedPayments how many payments its next lock report would list
  */
 public record Motions(
         RuleSettings settings,
@@ -30,7 +32,10 @@ public record Motions(
         List<Voter> voters,
         List<Standby> standbys,
         boolean tookOver,
+        long lockedPayments,
         Instant now) {
+    /** Nine tenths of what a lock report can carry. The rest is for the locks that arrive until the motion's block. */
+    public static final int MAX_LOCKED_PAYMENTS = LockReport.MAX_REPORTED * 9 / 10;
 
     public Motions {
         voters = List.copyOf(voters);
@@ -97,12 +102,34 @@ public record Motions(
         if (voters.size() >= Motion.MAX_SEATS) {
             return Optional.of("one of the " + Motion.MAX_SEATS + " seats to become free");
         }
+        if (!canReportLocks()) {
+            return freeze();
+        }
         if (!tookOver) {
             return Optional.of("the lock handover of the last change");
         }
         return seesLiveQuorum(live() + 1, voters.size() + 1)
                 ? Optional.empty()
                 : Optional.of("a live quorum of the larger set");
+    }
+
+    /**
+     * Returns why this voter supports no change of the voters at all, if it does not, as text that follows "waits for". A voter that cannot
+     * report its locks would stop the next set's payments.
+     */
+    public Optional<String> freeze() {
+        return canReportLocks()
+                ? Optional.empty()
+                : Optional.of(
+                        "fewer locks: a voter holds %d locked payments, and above %d no seat changes, because a lock report carries %d"
+                                .formatted(
+                                        lockedPayments,
+                                        MAX_LOCKED_PAYMENTS,
+                                        LockReport.MAX_REPORTED));
+    }
+
+    private boolean canReportLocks() {
+        return lockedPayments <= MAX_LOCKED_PAYMENTS;
     }
 
     /** Whether the next rule set may activate. The voters that signal it must retain some fault tolerance. */
@@ -142,6 +169,7 @@ public record Motions(
                 .filter(due)
                 .filter(voter ->
                         tookOver
+                                && canReportLocks()
                                 && seesLiveQuorum(
                                         live() - (voter.live() ? 1 : 0), voters.size() - 1))
                 .map(voter -> new Motion(kind, voter.member().publicKey()));
@@ -157,7 +185,10 @@ public record Motions(
     private Stream<Motion> absentVoters() {
         return voters.stream()
                 .filter(voter ->
-                        membership.waiting().isEmpty() && isAway(voter) && isAbsent(voter.silent()))
+                        membership.waiting().isEmpty()
+                                && canReportLocks()
+                                && isAway(voter)
+                                && isAbsent(voter.silent()))
                 .map(voter -> new Motion(Kind.ABSENT, voter.member().publicKey()));
     }
 

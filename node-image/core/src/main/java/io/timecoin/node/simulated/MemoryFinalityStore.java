@@ -7,6 +7,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import java.util.Collection;
 import java.util.Map;
@@ -34,10 +35,16 @@ public final class MemoryFinalityStore implements FinalityStore {
     private long adopted;
     private long abstainsThrough;
     private long adoptedBeforeRepair;
+    private Optional<RepairedStore> repaired = Optional.empty();
+    private final Map<Hash, FinalityCertificate> beforeRepair = new TreeMap<>();
 
     public void saveLocks(Transaction transaction, long lockedAt) {
         OutputLock lock = new OutputLock(transaction.txid(), lockedAt);
         transaction.spends().forEach(spend -> locks.put(spend, lock));
+        pending.put(transaction.txid(), transaction);
+    }
+
+    public void savePayment(Transaction transaction) {
         pending.put(transaction.txid(), transaction);
     }
 
@@ -82,6 +89,11 @@ public final class MemoryFinalityStore implements FinalityStore {
         adoptedBeforeRepair = 0;
     }
 
+    public void repairChecked(boolean isSameBranch) {
+        beforeRepair.clear();
+        repaired = repaired.filter(_ -> isSameBranch);
+    }
+
     /** Indexes a new head, and deletes the locks and payments that it decides. */
     public void commit(Block block) {
         index(block);
@@ -122,8 +134,14 @@ public final class MemoryFinalityStore implements FinalityStore {
         }
     }
 
-    /** Erases everything except the locks, their payments and the abstention. */
-    public void keepOnlySigningState() {
+    /** Erases everything except the locks, their payments and the abstention, and sets the certificates of those payments aside. */
+    public void keepOnlySigningState(long height, Hash head) {
+        RepairedStore reached = new RepairedStore(height, head, adopted);
+        repaired =
+                Optional.of(repaired.map(earlier -> earlier.followedBy(reached)).orElse(reached));
+        pending.keySet()
+                .forEach(txid ->
+                        certificate(txid).ifPresent(found -> beforeRepair.put(txid, found)));
         clearBlocks();
         clearReported();
         certificates.clear();
@@ -151,6 +169,9 @@ public final class MemoryFinalityStore implements FinalityStore {
         adopted = other.adopted;
         abstainsThrough = other.abstainsThrough;
         adoptedBeforeRepair = other.adoptedBeforeRepair;
+        repaired = other.repaired;
+        beforeRepair.clear();
+        beforeRepair.putAll(other.beforeRepair);
     }
 
     public void clearLocks() {
@@ -226,5 +247,20 @@ public final class MemoryFinalityStore implements FinalityStore {
     @Override
     public long adoptedBeforeRepair() {
         return adoptedBeforeRepair;
+    }
+
+    @Override
+    public long pendingCount() {
+        return pending.size();
+    }
+
+    @Override
+    public Optional<RepairedStore> repaired() {
+        return repaired;
+    }
+
+    @Override
+    public Stream<FinalityCertificate> certificatesBeforeRepair() {
+        return beforeRepair.values().stream();
     }
 }

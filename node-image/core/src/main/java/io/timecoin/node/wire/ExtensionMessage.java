@@ -3,6 +3,7 @@ package io.timecoin.node.wire;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +27,26 @@ public sealed interface ExtensionMessage extends Message {
      *
      * @param certificate proof of that head; empty at height 0, and for a peer that has named it in {@link CompareHead}
      * @param lowestHeight the lowest block above genesis that the sender still has; empty if it has all blocks
+     * @param branch the branch of that head; empty if the chain was never rewound
+     * @param rewindingSince when the sender began to wait for a rewind block, in milliseconds since 1970; empty if it waits for none
      */
     record ChainStatus(
             long height,
             Hash headHash,
             Optional<BlockCommit> certificate,
-            Optional<Long> lowestHeight)
-            implements ExtensionMessage {}
+            Optional<Long> lowestHeight,
+            Optional<Branch> branch,
+            Optional<Long> rewindingSince)
+            implements ExtensionMessage {
+        /** Creates the status of a chain that was never rewound. */
+        public ChainStatus(
+                long height,
+                Hash headHash,
+                Optional<BlockCommit> certificate,
+                Optional<Long> lowestHeight) {
+            this(height, headHash, certificate, lowestHeight, Optional.empty(), Optional.empty());
+        }
+    }
 
     /** Requests an inclusive range of blocks, each with its certificate. */
     record GetCertifiedBlocks(long startHeight, long endHeight) implements ExtensionMessage {}

@@ -36,6 +36,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.KeyState;
+import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
@@ -108,7 +109,8 @@ public final class UnconnectedNode {
                         _ -> Optional.empty(),
                         this::coin,
                         new MemoryFinalityStore(),
-                        RecoveryState.NONE);
+                        RecoveryState.NONE,
+                        Optional.empty());
         PublicKey own = key(3).publicKey();
         step.begin(genesis.slotTime(1));
 
@@ -129,6 +131,7 @@ public final class UnconnectedNode {
                         activity,
                         () -> KeyState.caughtUp(false),
                         step);
+        finality.recheck(Standing.CURRENT);
         PresenceTracker presence = new PresenceTracker(own, chain, peers, step);
         MemberNotices notices =
                 new MemberNotices(key(3), keys, chain, peers, relay, presence, step);

@@ -17,6 +17,8 @@ final class Disks {
             case FinalityEffect.DeleteReported(var txid, var awaited) ->
                     disk.deleteReported(txid, awaited);
             case FinalityEffect.RepairEnded() -> disk.endRepair();
+            case FinalityEffect.RepairChecked(boolean same) -> disk.repairChecked(same);
+            case FinalityEffect.KeepPayment(var payment) -> disk.savePayment(payment);
             case FinalityEffect.ClearReported() -> disk.clearReported();
             default -> {}
         }

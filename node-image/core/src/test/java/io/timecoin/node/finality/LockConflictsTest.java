@@ -89,7 +89,7 @@ class LockConflictsTest extends ScriptedVoters {
 
         report(REPORTER, List.of(rival));
 
-        assertThat(node.lockedTransactions()).isEmpty();
+        assertThat(node.lockedTransactions()).containsExactly(payment);
         assertThat(approvedAfter()).containsExactly(payment.txid());
     }
 
@@ -291,7 +291,7 @@ class LockConflictsTest extends ScriptedVoters {
     }
 
     private void repair() {
-        world.disk.keepOnlySigningState();
+        world.disk.keepOnlySigningState(0, FinalityWorld.CHAIN);
         restart();
     }
 

@@ -29,6 +29,7 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.KeyState;
+import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -68,6 +69,15 @@ final class OneApprover {
 
     /** Whether the masternode has caught up and lost none of its locks. */
     KeyState keyState = KeyState.caughtUp(true);
+
+    Standing standing = Standing.CURRENT;
+    boolean followsRecovery;
+
+    /** The first voter set since a rewind. */
+    long firstSet;
+
+    /** The hashes of the blocks, from the genesis to the head. */
+    final List<Hash> blocks = new ArrayList<>(List.of(FinalityWorld.CHAIN));
 
     Duration blockInterval = Duration.ofMinutes(10);
     Instant nextSlot = Instant.EPOCH.plus(blockInterval);
@@ -357,9 +367,34 @@ final class OneApprover {
 
         @Override
         public Optional<MemberSet> setOf(long number) {
-            return number <= set()
+            return number <= set() && number >= firstSet
                     ? Optional.of(members(sets.get((int) number)))
                     : Optional.empty();
+        }
+
+        @Override
+        public long firstSet() {
+            return firstSet;
+        }
+
+        @Override
+        public boolean followsRecovery() {
+            return followsRecovery;
+        }
+
+        @Override
+        public Standing standing() {
+            return standing;
+        }
+
+        @Override
+        public long height() {
+            return blocks.size() - 1L;
+        }
+
+        @Override
+        public Optional<Hash> blockHash(long height) {
+            return blocks.stream().skip(height).findFirst();
         }
 
         @Override

@@ -43,13 +43,12 @@ class RebroadcasterTest {
 
     /** A faulty voter may have sent its approval to this node only. */
     @Test
-    void theCertificateOfAPaymentThatSixBlocksPassedOverIsShown() {
+    void theCertificateOfAPaymentThatABlockPassedOverIsShown() {
         certify(world.payment());
 
-        for (int blocks = 0; blocks < 6; blocks++) {
-            assertThat(shownNext()).isEmpty();
-            step(world.commit(now));
-        }
+        step(world.commit(now.plusSeconds(1)));
+        assertThat(shownNext()).as("too new for that block").isEmpty();
+        step(world.commit(now));
         certify(world.payments(1).getFirst());
 
         assertThat(shownNext()).containsExactly(world.payment());

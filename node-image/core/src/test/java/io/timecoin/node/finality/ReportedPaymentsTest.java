@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -329,6 +330,41 @@ class ReportedPaymentsTest extends ScriptedVoters {
         assertThat(node.reportOf(0)).hasSize(LockReport.MAX_PARTS);
         world.disk.saveLocks(world.payment(), 1);
         assertThat(world.restarted().reportOf(0)).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aVoterWhoseTakenOverLocksFitNoReportStillReportsItsOwn() {
+        Transaction own = world.payment();
+        assertThat(approvedAfter(own)).containsExactly(own.txid());
+        List<Transaction> others = world.payments(LockReport.MAX_REPORTED);
+        changeSet();
+
+        for (int copies = 0; !node.hasTakenOver() && copies < 20; copies++) {
+            report(REPORTER, others);
+        }
+
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(node.lockedPayments(NOW)).isEqualTo(LockReport.MAX_REPORTED + 1);
+        assertThat(node.reportOf(0))
+                .singleElement()
+                .satisfies(report -> {
+                    assertThat(report.txids()).containsExactly(own.txid());
+                    assertThat(report.takenOver()).isEmpty();
+                });
+    }
+
+    @Test
+    void aReportedPaymentThatOnlyALaterRuleSetAcceptsIsLockedAtItsActivation() {
+        Transaction toItself =
+                world.signed(world.payment().spends(), 1, OneApprover.COIN - Fees.MINIMUM);
+        handOver(List.of(toItself));
+        assertThat(holderOfInput(toItself)).isEmpty();
+
+        world.activate(RuleSet.SECOND);
+        take(world.commit(NOW));
+
+        assertThat(approvedAfter(world.secondPayment())).containsExactly(toItself.txid());
     }
 
     @Test

@@ -63,8 +63,15 @@ final class SimulatedApprover implements FinalityChain {
         return signer.publicKey();
     }
 
-    int height() {
+    @Override
+    public long height() {
         return height;
+    }
+
+    /** The simulated chain has one branch, so no block needs comparing. */
+    @Override
+    public Optional<Hash> blockHash(long at) {
+        return Optional.empty();
     }
 
     Optional<Utxo> unspent(OutPoint outpoint) {
@@ -275,6 +282,8 @@ final class SimulatedApprover implements FinalityChain {
                     FinalityEffect.KeepReported _,
                     FinalityEffect.DeleteReported _,
                     FinalityEffect.ClearReported _,
+                    FinalityEffect.RepairChecked _,
+                    FinalityEffect.KeepPayment _,
                     FinalityEffect.RepairEnded _,
                     FinalityEffect.LateConflict _,
                     FinalityEffect.Answer _,

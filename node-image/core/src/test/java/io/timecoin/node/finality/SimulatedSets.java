@@ -111,6 +111,7 @@ final class SimulatedSets {
                     FinalityEvent.Gossiped _,
                     FinalityEvent.Committed _,
                     FinalityEvent.Recovered _,
+                    FinalityEvent.StandingChanged _,
                     FinalityEvent.ProbeRequested _,
                     FinalityEvent.TimerFired _ ->
                     true;

@@ -84,7 +84,7 @@ class UnwrittenEffectsTest {
     @Test
     void aLockCountsHoweverManyFollowInItsTick() {
         Transaction payment = world.payment();
-        BufferedStore store = new BufferedStore(world.disk, stepAtNow());
+        BufferedStore store = new BufferedStore(world.chain(), world.disk, stepAtNow());
         List<TxInput> many =
                 IntStream.range(0, 100_000)
                         .mapToObj(i -> new TxInput(new OutPoint(payment.txid(), i), Bytes.EMPTY, 0))
@@ -105,7 +105,7 @@ class UnwrittenEffectsTest {
         world.disk.saveLocks(payments.get(0), 1);
         world.disk.saveReported(reported.get(0));
         Step<FinalityEffect> step = stepAtNow();
-        BufferedStore store = new BufferedStore(world.disk, step);
+        BufferedStore store = new BufferedStore(world.chain(), world.disk, step);
         Supplier<List<?>> reads =
                 () ->
                         List.of(
@@ -141,7 +141,7 @@ class UnwrittenEffectsTest {
     @Test
     void aBlockThatIsNotWrittenYetDecidesItsPayments() {
         Transaction payment = world.payment();
-        BufferedStore store = new BufferedStore(world.disk, stepAtNow());
+        BufferedStore store = new BufferedStore(world.chain(), world.disk, stepAtNow());
 
         store.committed(OneApprover.block(NOW, List.of(payment)));
 
@@ -155,7 +155,7 @@ class UnwrittenEffectsTest {
     @Test
     void aCertificateThatIsNotWrittenYetIsPending() {
         FinalityCertificate certificate = world.certificate(world.payment(), 0);
-        BufferedStore store = new BufferedStore(world.disk, stepAtNow());
+        BufferedStore store = new BufferedStore(world.chain(), world.disk, stepAtNow());
 
         store.saveCertificate(certificate);
 

@@ -40,6 +40,7 @@ class MotionsTest {
     private final SortedSet<PublicKey> unseated = new TreeSet<>();
     private AdmissionRule admission = AdmissionRule.FREE;
     private boolean tookOver = true;
+    private long lockedPayments;
 
     @ParameterizedTest
     @CsvSource(
@@ -168,6 +169,30 @@ class MotionsTest {
     }
 
     @Test
+    void noSeatChangesWhileTheLocksNearlyFillAReport() {
+        addEveryCase();
+        lockedPayments = 117_964;
+        assertThat(proposed(RuleSet.THIRD)).hasSize(4);
+        assertThat(motions(RuleSet.THIRD, EARLY).freeze()).isEmpty();
+
+        lockedPayments++;
+
+        Motions motions = motions(RuleSet.THIRD, EARLY);
+        assertThat(proposed(RuleSet.THIRD)).containsExactly(Kind.ABSENT);
+        assertThat(motions.freeze().orElseThrow()).contains("117965 locked payments", "131072");
+        assertThat(motions.obstacle(standbys.getLast())).isEqualTo(motions.freeze());
+    }
+
+    @Test
+    void underRuleSet2NoAbsentVoterIsRemovedWhileTheLocksNearlyFillAReport() {
+        add(1, 1, false, SETTINGS.absentAfter(), SETTINGS.absentAfter());
+        addVoters(3, 0);
+        lockedPayments = Motions.MAX_LOCKED_PAYMENTS + 1;
+
+        assertThat(proposed(RuleSet.SECOND)).isEmpty();
+    }
+
+    @Test
     void aClosedChainHasNoMotions() {
         addEveryCase();
         admission = AdmissionRule.CLOSED;
@@ -235,6 +260,14 @@ class MotionsTest {
                         departing,
                         unseated);
         return new Motions(
-                SETTINGS, inForce, membership, admission, voters, standbys, tookOver, now);
+                SETTINGS,
+                inForce,
+                membership,
+                admission,
+                voters,
+                standbys,
+                tookOver,
+                lockedPayments,
+                now);
     }
 }

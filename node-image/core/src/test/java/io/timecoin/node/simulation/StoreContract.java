@@ -3,6 +3,7 @@ package io.timecoin.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
@@ -14,14 +15,18 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.PendingRewind;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -394,6 +399,111 @@ public abstract class StoreContract<S> {
         assertThat(found.finality().adopted()).isEqualTo(found.membership().number());
         assertThat(found.finality().pending()).containsExactly(lockedPayment(own));
         assertThat(found.recovery().completed()).hasSize(1);
+    }
+
+    @Test
+    void aRewindIsPendingUntilTheNodeEndsItOrTheStoreIsRepairedAgain() {
+        S store = started();
+        commitEmpty(store, 2);
+        rewind(store);
+        assertThat(start(store).rewind()).contains(PendingRewind.declaredAt(2));
+
+        Optional<PendingRewind> begun =
+                Optional.of(new PendingRewind(2, Optional.of(Instant.ofEpochMilli(1_234))));
+        write(store, List.of(new Write.SaveRewind(begun)));
+        assertThat(start(store).rewind()).isEqualTo(begun);
+        write(store, List.of(new Write.SaveRewind(Optional.empty())));
+        assertThat(start(store).rewind()).isEmpty();
+
+        write(store, List.of(new Write.SaveRewind(begun)));
+        resync(store);
+        assertThat(start(store).rewind()).isEmpty();
+    }
+
+    @Test
+    void aFinalPaymentWithoutLocksIsPendingUntilABlockHoldsIt() {
+        S store = create();
+        FinalityStore finality = start(store).finality();
+        Transaction locked = writes.payment();
+        Transaction winner = writes.rival(locked);
+        writes.lock(locked);
+        writes.add(new Write.SavePayment(winner));
+        commitEmpty(store, OLD);
+
+        assertThat(finality.pending()).containsExactlyInAnyOrder(locked, winner);
+        assertThat(finality.lock(winner.spends().getFirst()).map(OutputLock::txid))
+                .contains(locked.txid());
+
+        Transaction atOnce = writes.payment();
+        writes.add(new Write.SavePayment(atOnce));
+        writes.commit(List.of(winner, atOnce));
+        flush(store);
+        assertThat(finality.pending()).isEmpty();
+    }
+
+    @Test
+    void everyRepairSetsAsideItsHeadAndTheCertificatesOfItsPendingPayments() {
+        S source = started();
+        StoreWrites others = new StoreWrites(1);
+        others.commit(List.of());
+        write(source, others.takeBatch());
+        List<Consumer<S>> repairs =
+                List.of(
+                        this::resync,
+                        store -> restore(store, source),
+                        store -> importSnapshot(store, source));
+        for (Consumer<S> repair : repairs) {
+            S store = started();
+            StoreWrites own = new StoreWrites(2);
+            Transaction old = own.payment();
+            Transaction unlocked = own.payment();
+            own.lock(old);
+            own.certify(old);
+            for (int blocks = 0; blocks < OLD; blocks++) {
+                own.commit(List.of());
+                write(store, own.takeBatch());
+            }
+            own.add(new Write.SavePayment(unlocked));
+            own.certify(unlocked);
+            own.add(new Write.Adopted(3));
+            List<Transaction> recent = own.approveMany();
+            own.lock(own.payment());
+            write(store, own.takeBatch());
+            RepairedStore reached = new RepairedStore(OLD, own.model().head().hash(), 3);
+
+            repair.accept(store);
+            start(store);
+            repair.accept(store);
+
+            FinalityStore finality = start(store).finality();
+            assertThat(finality.repaired()).contains(reached);
+            assertThat(finality.certificatesBeforeRepair().map(FinalityCertificate::txid))
+                    .containsExactlyInAnyOrderElementsOf(
+                            Stream.concat(Stream.of(old, unlocked), recent.stream())
+                                    .map(Transaction::txid)
+                                    .toList());
+            assertThat(finality.transaction(unlocked.txid())).contains(unlocked);
+            assertThat(finality.certificate(old.txid())).isEmpty();
+
+            write(store, List.of(new Write.RepairChecked(true)));
+            assertThat(finality.certificatesBeforeRepair()).isEmpty();
+            assertThat(finality.repaired()).contains(reached);
+            write(store, List.of(new Write.RepairChecked(false)));
+            assertThat(finality.repaired()).isEmpty();
+        }
+    }
+
+    @Test
+    void aRewindDropsWhatTheRestoreHasSetAside() {
+        S store = started();
+        writeEverything(store, writes);
+        restore(store, started());
+
+        rewind(store);
+
+        FinalityStore finality = start(store).finality();
+        assertThat(finality.repaired()).isEmpty();
+        assertThat(finality.certificatesBeforeRepair()).isEmpty();
     }
 
     @Test

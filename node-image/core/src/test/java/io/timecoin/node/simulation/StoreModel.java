@@ -21,6 +21,7 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ final class StoreModel {
     private Optional<Bytes> record = Optional.empty();
     private RecoveryState recovery = RecoveryState.NONE;
     private Map<PublicKey, Duration> absences = new TreeMap<>();
+    private Optional<PendingRewind> rewind = Optional.empty();
     private long adopted;
     private long abstainsThrough;
     private long missedSlots;
@@ -96,7 +98,12 @@ final class StoreModel {
             }
             case Write.DeleteReported(var txid, _) -> reported.remove(txid);
             // Only a repair sets what it clears.
-            case Write.RepairEnded() -> {}
+            case Write.RepairEnded(), Write.RepairChecked _ -> {}
+            case Write.SavePayment(var payment) -> {
+                named.add(payment);
+                pending.put(payment.txid(), payment);
+            }
+            case Write.SaveRewind(var declared) -> rewind = declared;
             case Write.ClearReported() -> reported.clear();
             case Write.Adopted(long set) -> adopted = set;
             case Write.Abstain(long through) -> abstainsThrough = through;
@@ -168,6 +175,7 @@ final class StoreModel {
         assertThat(found.membership()).isEqualTo(membership);
         assertThat(found.record().map(ConsensusRecord::toBytes)).isEqualTo(record);
         assertThat(found.recovery()).isEqualTo(recovery);
+        assertThat(found.rewind()).isEqualTo(rewind);
         assertThat(found.absences()).isEqualTo(absences);
         assertThat(found.missedSlots()).isEqualTo(missedSlots);
         assertThat(found.rebuiltFor()).isEqualTo(rebuiltFor);
@@ -209,6 +217,7 @@ final class StoreModel {
         assertThat(stored)
                 .doesNotHaveDuplicates()
                 .allMatch(payment -> pending.containsKey(payment.txid()));
+        assertThat(store.pendingCount()).isEqualTo(stored.size());
         for (Transaction payment : named) {
             assertThat(store.transaction(payment.txid()))
                     .isEqualTo(Optional.of(payment).filter(stored::contains));

@@ -96,7 +96,7 @@ final class StoreWrites {
 
     /** Adds the writes of one step of a node. */
     void addRandom() {
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(13)) {
             case 0, 1 ->
                     Stream.generate(this::payment)
                             .limit(random.nextInt(1, 4))
@@ -111,6 +111,10 @@ final class StoreWrites {
             case 6 -> some(3).forEach(this::report);
             case 7 -> changeReported();
             case 8 -> add(randomValue());
+            case 9 ->
+                    some(6).stream()
+                            .map(this::rival)
+                            .forEach(rival -> add(new Write.SavePayment(rival)));
             default -> commit(includable(some(3)));
         }
     }

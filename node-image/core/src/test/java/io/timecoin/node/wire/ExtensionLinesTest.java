@@ -12,6 +12,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.wire.ConnectionMessage.Ack;
 import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import io.timecoin.node.wire.ConnectionMessage.Refusal;
@@ -222,6 +223,13 @@ class ExtensionLinesTest {
                 new ExtensionMessage.CompareHead(HASH),
                 new ChainStatus(7, HASH, Optional.of(COMMIT), Optional.of(5L)),
                 new ChainStatus(0, HASH, Optional.empty(), Optional.empty()),
+                new ChainStatus(
+                        7,
+                        HASH,
+                        Optional.of(COMMIT),
+                        Optional.empty(),
+                        Optional.of(new Branch(5, 1_798_972_800_000L)),
+                        Optional.of(1_798_972_900_000L)),
                 new GetCertifiedBlocks(1, 101),
                 new CertifiedBlocks(List.of(new CertifiedBlockData(BLOCK, COMMIT))),
                 new GetBlockProposal(7, HASH),

@@ -59,6 +59,18 @@ public final class NodeLog {
                             .with("hash", restored.hash())
                             .log("chain restored");
             case BlockCommitted block -> write(block);
+            case NodeReport.Rewound rewound ->
+                    LogLine.at(Level.WARN, CHAIN)
+                            .with("height", rewound.height())
+                            .with("set", rewound.set())
+                            .log(
+                                    "the chain was rewound; nothing that was signed on the dropped branch counts from this block on");
+            case NodeReport.RewindSkipped skipped ->
+                    LogLine.at(Level.WARN, CHAIN)
+                            .with("height", skipped.height())
+                            .log(
+                                    "this node was restored with --rewind, but too many voters were not, or are older than 1.5.0; it follows them"
+                                            + " without a rewind block. If blocks were dropped, their certificates still count: wait for a block before you trust a payment");
             case NodeReport.Recovered recovered ->
                     LogLine.at(Level.WARN, CHAIN)
                             .with("height", recovered.id().height())

@@ -159,6 +159,8 @@ public final class NodeMetrics {
                     NodeReport.RuleSetActivated _,
                     NodeReport.LockConflict _,
                     NodeReport.Recovered _,
+                    NodeReport.Rewound _,
+                    NodeReport.RewindSkipped _,
                     NodeReport.MotionCarried _ -> {}
         }
     }

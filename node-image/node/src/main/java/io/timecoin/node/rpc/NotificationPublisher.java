@@ -53,6 +53,8 @@ public record NotificationPublisher(
                     NodeReport.Halted _,
                     NodeReport.RuleSetActivated _,
                     NodeReport.Recovered _,
+                    NodeReport.Rewound _,
+                    NodeReport.RewindSkipped _,
                     NodeReport.MotionCarried _,
                     NodeReport.ShutdownDelayed _,
                     NodeReport.ShuttingDown _ -> {}

@@ -143,7 +143,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 this,
                 ledger,
                 ledger,
-                ledger.recovery());
+                ledger.recovery(),
+                ledger.rewind());
     }
 
     private ChainState writeGenesis(Genesis genesis) {

@@ -225,6 +225,16 @@ final class Journal {
         return lastRow;
     }
 
+    /** Notes a row that was written past the journal, which a lookup for a block must not miss. */
+    synchronized void bypassed() {
+        evictions++;
+    }
+
+    synchronized int transactionCount() {
+        removeAllDecided();
+        return transactions.size();
+    }
+
     /** Returns the serialized size of the transactions. */
     synchronized long transactionBytes() {
         return transactionBytes;

@@ -1,7 +1,9 @@
 package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.codec.CertificatePage;
@@ -48,6 +50,9 @@ public final class JournalWriter {
     private final List<Bytes> entries = new ArrayList<>();
     private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
 
+    /** Final transactions without locks. Older versions know no entry for them, so they get rows of their own at once. */
+    private final Map<Hash, Transaction> unlocked = new HashMap<>();
+
     /** The certificates of this write's pages, which cannot be read back yet. */
     private final Map<Hash, FinalityCertificate> sealed = new HashMap<>();
 
@@ -79,6 +84,10 @@ public final class JournalWriter {
         certified.putLast(certificate.txid(), certificate);
     }
 
+    void addUnlocked(Transaction transaction) {
+        unlocked.put(transaction.txid(), transaction);
+    }
+
     /**
      * Releases the locks and transactions that a block decides.
      *
@@ -87,6 +96,9 @@ public final class JournalWriter {
     JournalRelease decide(Block block, Optional<JournalRelease> prepared) {
         sealAll();
         awaited = block.height() + 1;
+        if (!unlocked.isEmpty()) {
+            block.transactions().forEach(decided -> unlocked.remove(decided.txid()));
+        }
         JournalRelease release =
                 prepared.filter(earlier -> earlier.isCurrent(journal))
                         .orElseGet(() ->
@@ -128,6 +140,7 @@ public final class JournalWriter {
 
     /** Completes the write. */
     void finish() {
+        putUnlocked();
         journal.removeDecided(REMOVED_PER_WRITE);
         seal(CertificatePage.CAPACITY);
         if (!entries.isEmpty()) {
@@ -149,7 +162,15 @@ public final class JournalWriter {
 
     /** Completes the write by moving everything to individual rows, as format 1 requires. */
     void evictAll() {
+        putUnlocked();
         evictBelow(Long.MAX_VALUE);
+    }
+
+    private void putUnlocked() {
+        unlocked.forEach((txid, transaction) -> {
+            journal.bypassed();
+            writes.put(Column.PENDING, txid.bytes(), Bincode.encode(transaction));
+        });
     }
 
     private void evictBelow(long oldest) {

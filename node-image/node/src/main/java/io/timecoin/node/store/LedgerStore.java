@@ -15,7 +15,9 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
@@ -28,6 +30,7 @@ import io.timecoin.node.store.query.LockedPayments;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
 import io.timecoin.node.store.table.CertificatePageTable;
+import io.timecoin.node.store.table.RepairTable;
 import io.timecoin.node.store.table.ReportedPaymentTable;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -53,6 +56,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Stored with the consensus record, for the same reasons. */
     static final Bytes RECOVERY = Bytes.utf8("recovery");
+
+    /** Stored with the consensus record, so that it stays out of backups. */
+    static final Bytes REWIND = Bytes.utf8("pending-rewind");
+
+    /** Keys read at once, 32 bytes each. */
+    private static final int KEYS_PER_PAGE = 8_192;
 
     /** Outputs read at once, a few hundred bytes each. */
     private static final int OUTPUTS_PER_PAGE = 4_000;
@@ -327,6 +336,24 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return new LockedPayments(sizes.getCount(), sizes.getSum());
     }
 
+    @Override
+    public long pendingCount() {
+        long count = journal.transactionCount();
+        if (rows.isKnownEmpty(Column.PENDING)) {
+            return count;
+        }
+        Bytes end = Bytes.fromHex("ff".repeat(Hash.LENGTH + 1));
+        List<Bytes> keys = rows.keys(Column.PENDING, Bytes.EMPTY, end, KEYS_PER_PAGE);
+        while (!keys.isEmpty()) {
+            count +=
+                    keys.stream()
+                            .filter(key -> journal.transaction(new Hash(key)).isEmpty())
+                            .count();
+            keys = rows.keys(Column.PENDING, LedgerCodec.after(keys.getLast()), end, KEYS_PER_PAGE);
+        }
+        return count;
+    }
+
     /** Returns the pending transactions that were evicted from the journal to their own rows. */
     Stream<Transaction> evicted() {
         return rows.pages(Column.PENDING, Bytes.EMPTY, PENDING_PER_PAGE)
@@ -406,6 +433,22 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                         () -> "the set of the locks before a repair",
                         StoreCodec::toHeight)
                 .orElse(0L);
+    }
+
+    @Override
+    public Optional<RepairedStore> repaired() {
+        return new RepairTable(rows).head();
+    }
+
+    @Override
+    public Stream<FinalityCertificate> certificatesBeforeRepair() {
+        return new RepairTable(rows).certificates();
+    }
+
+    /** Returns the rewind that the owner has declared, until it is complete. */
+    Optional<PendingRewind> rewind() {
+        return rows.get(
+                Column.CONSENSUS, REWIND, () -> "the pending rewind", PendingRewind::fromBytes);
     }
 
     /** Returns this node's declarations, signatures and completed recoveries. */

@@ -1,5 +1,6 @@
 package io.timecoin.node.store;
 
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
@@ -7,7 +8,9 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
@@ -15,6 +18,8 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.table.CertificatePageTable;
+import io.timecoin.node.store.table.RepairTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What a key takes from its store into the one that replaces it: its consensus record, recovery state, locks and approved
- * transactions, and the {@link Abstention} that stands in for the blocks left behind.
+ * transactions, the certificates of those that are final, and the {@link Abstention} that stands in for the blocks left behind.
  */
 public final class SigningState {
     /** The state of a key that has no store. */
@@ -63,7 +69,7 @@ public final class SigningState {
             return new SigningState(List.of(), Abstention.afterLoss(0, heightDue(genesis)), 0);
         }
         try (Database database = opened.get()) {
-            return reader.read(database.rows());
+            return reader.read(database);
         }
     }
 
@@ -104,7 +110,8 @@ public final class SigningState {
             this.forget = forget;
         }
 
-        SigningState read(RowReader rows) {
+        SigningState read(Database database) {
+            RowReader rows = database.rows();
             List<Entry> entries = new ArrayList<>();
             for (Column column : List.of(Column.CONSENSUS, Column.LOCKS, Column.PENDING)) {
                 entries.addAll(entries(rows, column));
@@ -118,9 +125,8 @@ public final class SigningState {
                     Math.max(
                             adopted,
                             signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L));
-            entries.removeIf(entry ->
-                    entry.column() == Column.CONSENSUS
-                            && entry.key().equals(LedgerStore.ADOPTED_BEFORE_REPAIR));
+            entries.removeIf(
+                    entry -> entry.column() == Column.CONSENSUS && isRewritten(entry.key()));
             // It vouches for the locks, which may just have been dropped.
             if (everAdopted > 0 && !hasForgotten && !isOfAnotherChain(rows)) {
                 entries.add(
@@ -133,6 +139,17 @@ public final class SigningState {
                     signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
 
             Optional<Long> head = isOfAnotherChain(rows) ? Optional.of(0L) : head(rows);
+            if (isOfAnotherChain(rows)) {
+                entries.removeIf(entry ->
+                        entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
+            } else {
+                entries.addAll(certificates(database, entries));
+                entries.add(
+                        new Entry(
+                                Column.CONSENSUS,
+                                RepairTable.HEAD,
+                                reached(rows, adopted).toBytes()));
+            }
             if (head.isPresent() && !hasForgotten) {
                 return new SigningState(
                         entries, Abstention.afterRepair(stored, head.get()), adopted);
@@ -141,6 +158,59 @@ public final class SigningState {
             long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
             return new SigningState(
                     entries, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))), 0);
+        }
+
+        /** A declared rewind is about the blocks that the repair replaces. */
+        private static boolean isRewritten(Bytes key) {
+            return key.equals(LedgerStore.ADOPTED_BEFORE_REPAIR)
+                    || key.equals(RepairTable.HEAD)
+                    || key.equals(LedgerStore.REWIND);
+        }
+
+        private RepairedStore reached(RowReader rows, long adopted) {
+            RepairedStore now =
+                    unlessDamaged(() ->
+                                    rows.get(
+                                            Column.META,
+                                            MetaKeys.HEAD,
+                                            () -> "the head",
+                                            StoreCodec::toHead))
+                            .flatMap(found -> found)
+                            .map(head -> new RepairedStore(head.height(), head.hash(), adopted))
+                            .orElseGet(() -> new RepairedStore(0, genesis.hash(), 0));
+            RepairedStore known =
+                    unlessDamaged(new RepairTable(rows)::head)
+                            .flatMap(found -> found)
+                            .map(earlier -> earlier.followedBy(now))
+                            .orElse(now);
+            // It vouches for the locks, which may just have been dropped.
+            return hasForgotten ? new RepairedStore(known.height(), known.head(), 0) : known;
+        }
+
+        /** Returns the readable certificates of the payments among these rows, in their order. */
+        private static List<Entry> certificates(Database database, List<Entry> kept) {
+            RowReader rows = database.rows();
+            Stream<FinalityCertificate> found =
+                    unlessDamaged(() ->
+                                    new LedgerStore(
+                                            rows,
+                                            Journal.read(rows),
+                                            new CertificatePageTable(rows),
+                                            new IndexBacklog(database)))
+                            .stream()
+                            .flatMap(ledger ->
+                                    kept.stream()
+                                            .filter(entry -> entry.column() == Column.PENDING)
+                                            .map(entry -> new Hash(entry.key()))
+                                            .distinct()
+                                            .flatMap(txid ->
+                                                    unlessDamaged(
+                                                            () -> ledger.pendingCertificate(txid))
+                                                            .flatMap(one -> one)
+                                                            .stream()));
+            return RepairTable.pages(found).stream()
+                    .map(page -> new Entry(Column.CONSENSUS, page.key(), page.value()))
+                    .toList();
         }
 
         /** Returns empty for a part that is damaged and may be forgotten. */
@@ -175,6 +245,8 @@ public final class SigningState {
                 return rows.decode(what, entry.value(), Bincode::decodeTransaction);
             } else if (entry.key().equals(LedgerStore.RECOVERY)) {
                 return rows.decode(what, entry.value(), RecoveryState::fromBytes);
+            } else if (RepairTable.isPage(entry.key())) {
+                return rows.decode(what, entry.value(), CertificatePage::decode);
             } else if (entry.key().equals(StoreFiles.RECORD)) {
                 return ChainStore.consensusRecord(rows);
             }

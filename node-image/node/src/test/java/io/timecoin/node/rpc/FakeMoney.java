@@ -258,6 +258,16 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
+    public long height() {
+        return 0;
+    }
+
+    @Override
+    public Optional<Hash> blockHash(long height) {
+        return Optional.empty();
+    }
+
+    @Override
     public Optional<MemberSet> setOf(long number) {
         return number == 0 ? Optional.of(members()) : Optional.empty();
     }

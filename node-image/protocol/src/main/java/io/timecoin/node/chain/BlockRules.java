@@ -73,7 +73,9 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                         .or(() -> coinbase(block))
                         .or(() ->
                                 terms.motion()
-                                        .flatMap(motion -> motion(motion, terms.rules(), members)));
+                                        .flatMap(motion -> motion(motion, terms.rules(), members)))
+                        .or(() ->
+                                terms.rewind().flatMap(set -> rewind(set, terms, block, members)));
         if (fault.isPresent()) {
             return refused(fault.get());
         }
@@ -112,6 +114,20 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                                         motion.key(),
                                         membership.number(),
                                         membership.set().size()));
+    }
+
+    /** No certificate of the dropped branch may decide what a rewind block holds, so it holds nothing. */
+    private Optional<Invalid> rewind(
+            long set, BlockTerms terms, Block block, Membership membership) {
+        return set > membership.number()
+                        && block.transactions().size() == 1
+                        && terms.motion().isEmpty()
+                        && terms.rules() == rules.inForce()
+                ? Optional.empty()
+                : invalid(
+                        Violation.WRONG_COINBASE,
+                        "a rewind block must begin a voter set above %d, and have no payment, motion or new rule set"
+                                .formatted(membership.number()));
     }
 
     private BlockVerdict content(

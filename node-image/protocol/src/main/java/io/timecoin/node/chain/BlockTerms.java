@@ -7,16 +7,20 @@ import io.timecoin.node.masternode.Motion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The rule set and optional motion that a leader chooses for its block (rule-sets.md).
+ * The rule set, and the optional motion or rewind, that a leader chooses for its block (rule-sets.md).
  *
  * @param rules the rule set of this block and later ones
+ * @param rewind in a rewind block, the number of the voter set that it begins (recovery.md, Rewinds)
  */
-public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
+public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> rewind) {
+    private static final String REWIND = "rewind/1 ";
+    private static final Pattern REWIND_FORM = Pattern.compile(REWIND + "(?<set>[1-9][0-9]{0,17})");
     private static final String SECOND = "masternode/2";
     private static final String THIRD = "masternode/3 ";
     private static final Bytes COMMITMENT = Bytes.utf8(THIRD);
@@ -29,7 +33,12 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
                             + KEY
                             + ")?");
 
-    /** Creates terms without a motion. */
+    /** Creates terms without a rewind. */
+    public BlockTerms(RuleSet rules, Optional<Motion> motion) {
+        this(rules, motion, Optional.empty());
+    }
+
+    /** Creates terms without a motion or a rewind. */
     public BlockTerms(RuleSet rules) {
         this(rules, Optional.empty());
     }
@@ -38,7 +47,24 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
     public static Optional<BlockTerms> of(Block block) {
         return RuleSet.of(block.header())
                 .map(rules ->
-                        new BlockTerms(rules, statement(block, rules).flatMap(BlockTerms::motion)));
+                        new BlockTerms(
+                                rules,
+                                statement(block, rules).flatMap(BlockTerms::motion),
+                                rewindOf(block)));
+    }
+
+    /** Returns the number of the voter set that a rewind block begins; empty for any other block. */
+    public static Optional<Long> rewindOf(Block block) {
+        if (block.height() == 0 || block.transactions().isEmpty()) {
+            return Optional.empty();
+        }
+        List<TxOutput> outputs = block.transactions().getFirst().outputs();
+        if (outputs.isEmpty() || outputs.getFirst().value() != 0) {
+            return Optional.empty();
+        }
+        return Optional.of(REWIND_FORM.matcher(outputs.getFirst().scriptPubkey().toUtf8()))
+                .filter(Matcher::matches)
+                .map(stated -> Long.parseLong(stated.group("set")));
     }
 
     /** Returns the membership hash that a block commits to, or empty before rule set 3. */
@@ -73,8 +99,8 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
     }
 
     /**
-     * Returns the coinbase outputs: the rewards, then a zero-value output with the commitment and the motion, if either
-     * exists.
+     * Returns the coinbase outputs: a zero-value output with the rewind, if there is one; the rewards; and a zero-value output with the
+     * commitment and the motion, if either exists.
      *
      * @param membership the membership hash; present only under rule set 3
      */
@@ -85,9 +111,11 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
                 membership
                         .map(hash -> THIRD + hash.toHex() + moved.orElse(""))
                         .or(() -> moved.map(SECOND::concat));
-        return Stream.concat(
+        return Stream.of(
+                        rewind.stream().map(set -> new TxOutput(0, Bytes.utf8(REWIND + set))),
                         rewards.stream().map(MasternodeReward::output),
                         script.stream().map(text -> new TxOutput(0, Bytes.utf8(text))))
+                .flatMap(Function.identity())
                 .toList();
     }
 }

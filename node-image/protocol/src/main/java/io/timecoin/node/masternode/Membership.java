@@ -25,14 +25,15 @@ import java.util.stream.Stream;
  * The masternodes of the next height, derived from the chain (membership.md): the genesis set, updated by
  * the registrations, deregistrations and motions in blocks. The voters change by at most one per block.
  *
- * @param number the set number: 0 at the genesis, incremented with each change of the voters
+ * @param number the set number: 0 at the genesis, incremented with each change of the voters, and raised by a rewind
  * @param set the voters, who decide the next height
- * @param earlier up to {@link #KEPT} previous voter sets, newest last
+ * @param earlier up to {@link #KEPT} previous voter sets of this branch, newest last
  * @param waiting committed changes that are queued to take effect, in order; empty under rule set 3
  * @param deposits the registration outputs of masternodes; spending one deregisters its masternode
  * @param registered voters and standbys, who share the rewards
  * @param departing voters that have asked to leave, and keep their seats until a motion removes them
  * @param unseated standbys that lost their seats for inactivity, and need no new endorsement
+ * @param branch the part of the chain since its latest rewind
  */
 public record Membership(
         long number,
@@ -42,7 +43,8 @@ public record Membership(
         SortedMap<OutPoint, PublicKey> deposits,
         MemberSet registered,
         SortedSet<PublicKey> departing,
-        SortedSet<PublicKey> unseated) {
+        SortedSet<PublicKey> unseated,
+        Branch branch) {
 
     /** The minimum number of voters that a deregistration may leave. */
     public static final int LEAST = 3;
@@ -58,6 +60,28 @@ public record Membership(
         deposits = Collections.unmodifiableSortedMap(new TreeMap<>(deposits));
         departing = Collections.unmodifiableSortedSet(new TreeSet<>(departing));
         unseated = Collections.unmodifiableSortedSet(new TreeSet<>(unseated));
+    }
+
+    /** A membership of a chain that was never rewound. */
+    public Membership(
+            long number,
+            MemberSet set,
+            List<MemberSet> earlier,
+            List<MembershipChange> waiting,
+            SortedMap<OutPoint, PublicKey> deposits,
+            MemberSet registered,
+            SortedSet<PublicKey> departing,
+            SortedSet<PublicKey> unseated) {
+        this(
+                number,
+                set,
+                earlier,
+                waiting,
+                deposits,
+                registered,
+                departing,
+                unseated,
+                Branch.ORIGINAL);
     }
 
     /** A membership in which every registered masternode votes, as before rule set 3. */
@@ -119,12 +143,25 @@ public record Membership(
     /**
      * Returns the membership after the next block, which must be valid.
      *
-     * @param admission the chain's admission rule; on a closed chain, only a recovery block changes the membership
+     * @param admission the chain's admission rule; on a closed chain, only a recovery or a rewind changes the membership
      */
     public Membership after(Block block, NetworkType network, AdmissionRule admission) {
         Optional<RecoveryMark> recovery = RecoveryMark.of(block);
         if (recovery.isPresent()) {
             return recovered(recovery.get().seated());
+        }
+        Branch next = branch.after(block);
+        if (!next.equals(branch)) {
+            return new Membership(
+                    next.firstSet(),
+                    set,
+                    List.of(),
+                    waiting,
+                    deposits,
+                    registered,
+                    departing,
+                    unseated,
+                    next);
         }
         if (admission == AdmissionRule.CLOSED) {
             return this;
@@ -133,7 +170,7 @@ public record Membership(
                 BlockTerms.of(block).filter(terms -> terms.rules().hasSeats());
         if (seated.isEmpty()) {
             List<MembershipChange> queue = new MembershipQueue(this, network).with(block).changes();
-            return new Membership(number, set, earlier, queue, deposits).applyNextQueued();
+            return withoutSeats(number, set, earlier, queue, deposits).applyNextQueued();
         }
         Seating seating = new Seating(this);
         seated.get().motion().ifPresent(seating::applyMotion);
@@ -213,7 +250,7 @@ public record Membership(
     private Membership applyRejoin(MembershipChange.Leave leave, MembershipChange.Join join) {
         List<Member> members = without(leave.key());
         members.add(join.member());
-        return new Membership(
+        return withoutSeats(
                 number,
                 new MemberSet(members),
                 earlier,
@@ -225,12 +262,31 @@ public record Membership(
             List<Member> members,
             List<MembershipChange> done,
             SortedMap<OutPoint, PublicKey> nextDeposits) {
-        return new Membership(
+        return withoutSeats(
                 number + 1,
                 new MemberSet(members),
                 retainedSets(),
                 waitingWithout(done),
                 nextDeposits);
+    }
+
+    /** Returns a membership of this branch in which every registered masternode votes. */
+    private Membership withoutSeats(
+            long nextNumber,
+            MemberSet voters,
+            List<MemberSet> retained,
+            List<MembershipChange> queue,
+            SortedMap<OutPoint, PublicKey> nextDeposits) {
+        return new Membership(
+                nextNumber,
+                voters,
+                retained,
+                queue,
+                nextDeposits,
+                voters,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                branch);
     }
 
     private List<Member> with(Member member) {

@@ -18,19 +18,25 @@ public final class MembershipCodec {
 
     private MembershipCodec() {}
 
-    /** Serializes for storage. Seats are appended only if needed, so release 1.0.0 can read states of its rule sets. */
+    /** Serializes for storage. Seats and the branch are appended only if needed, so older releases can read the states that they know. */
     public static Bytes write(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
         write(out, membership.set());
         out.list(membership.earlier(), set -> write(out, set));
         writeRequests(out, membership);
-        if (!membership.standbys().isEmpty() || !membership.departing().isEmpty()) {
+        Branch branch = membership.branch();
+        if (!membership.standbys().isEmpty()
+                || !membership.departing().isEmpty()
+                || branch.isRewound()) {
             writeSeats(out, membership);
+        }
+        if (branch.isRewound()) {
+            out.u64(branch.height()).u64(branch.firstSet());
         }
         return out.toBytes();
     }
 
-    /** Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets. */
+    /** Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets and the branch, which the number implies. */
     static Bytes committed(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
         write(out, membership.set());
@@ -72,6 +78,7 @@ public final class MembershipCodec {
         registered.addAll(in.list(PublicKey.LENGTH, () -> readMember(in)));
         SortedSet<PublicKey> departing = readKeys(in);
         SortedSet<PublicKey> unseated = readKeys(in);
+        Branch branch = in.hasRemaining() ? new Branch(in.u64(), in.u64()) : Branch.ORIGINAL;
         in.end();
         return new Membership(
                 number,
@@ -81,7 +88,8 @@ public final class MembershipCodec {
                 deposits,
                 new MemberSet(registered),
                 departing,
-                unseated);
+                unseated,
+                branch);
     }
 
     private static SortedSet<PublicKey> readKeys(BincodeReader in) {

@@ -146,6 +146,7 @@ final class Seating {
                 deposits,
                 new MemberSet(all),
                 departing,
-                unseated);
+                unseated,
+                before.branch());
     }
 }

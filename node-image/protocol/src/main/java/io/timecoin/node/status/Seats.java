@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param handover the newest set for which this node has completed the lock handover
  * @param voters empty if the node's release does not report seats
  * @param endorses the masternodes that this node's owner has endorsed, registered or not
+ * @param firstSet the number of the first voter set since the latest rewind; 0 if there was none
+ * @param frozenUntil present while this node supports no change of seats; completes the phrase "waits for"
  */
 public record Seats(
         boolean byMotion,
@@ -20,7 +22,9 @@ public record Seats(
         long handover,
         List<Voter> voters,
         List<Standby> standbys,
-        List<String> endorses) {
+        List<String> endorses,
+        long firstSet,
+        Optional<String> frozenUntil) {
 
     /** The default for a node that does not report seats. */
     public static final Seats UNTOLD = new Seats(false, 0, 0, List.of(), List.of(), List.of());
@@ -29,6 +33,17 @@ public record Seats(
         voters = List.copyOf(voters);
         standbys = List.copyOf(standbys);
         endorses = List.copyOf(endorses);
+    }
+
+    /** Creates the view of a node that supports changes of seats, on a chain that was never rewound. */
+    public Seats(
+            boolean byMotion,
+            long set,
+            long handover,
+            List<Voter> voters,
+            List<Standby> standbys,
+            List<String> endorses) {
+        this(byMotion, set, handover, voters, standbys, endorses, 0, Optional.empty());
     }
 
     /**

@@ -7,12 +7,15 @@ import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.MembershipCodec;
 import io.timecoin.node.masternode.Motion;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -135,6 +138,79 @@ class BlockTermsTest {
         assertThat(Utxo.createdBy(new Transaction(1, List.of(), outputs, 0, 0)))
                 .extracting(utxo -> utxo.outpoint().vout())
                 .containsExactly(0, 1);
+    }
+
+    @Test
+    void aRewindBlockBeginsABranchWithTheSameVotersAndNoEarlierSet() {
+        for (RuleSet rules : RuleSet.values()) {
+            BlockTerms rewind = new BlockTerms(rules, Optional.empty(), Optional.of(1_000L));
+            Block block = block(CLOSED, rewind);
+            Membership before = Membership.genesis(CLOSED.memberSet());
+
+            Membership after = before.after(block, CLOSED.type(), CLOSED.admission());
+
+            assertThat(violation(CLOSED, rules, block)).isEmpty();
+            assertThat(BlockRules.faultOfBody(block)).isEmpty();
+            assertThat(BlockTerms.of(block)).contains(rewind);
+            assertThat(after.branch()).isEqualTo(new Branch(1, 1_000));
+            assertThat(after.setOf(1_000)).contains(before.set());
+            assertThat(after.setOf(0)).isEmpty();
+            assertThat(after.setOf(999)).isEmpty();
+            assertThat(MembershipCodec.read(MembershipCodec.write(after))).isEqualTo(after);
+        }
+    }
+
+    @Test
+    void laterChangesOfTheVotersStayOnTheBranch() {
+        Block rewind =
+                block(OPEN, new BlockTerms(RuleSet.SECOND, Optional.empty(), Optional.of(1_000L)));
+        Membership rewound =
+                Membership.genesis(OPEN.memberSet()).after(rewind, OPEN.type(), OPEN.admission());
+
+        List<Membership> changed =
+                List.of(
+                        rewound.after(block(OPEN, REMOVAL), OPEN.type(), OPEN.admission()),
+                        rewound.recovered(Set.of(ABSENT)));
+
+        assertThat(changed)
+                .allMatch(after ->
+                        after.number() == 1_001 && after.branch().equals(rewound.branch()));
+    }
+
+    @Test
+    void aRewindBlockRaisesTheSetNumberAndDoesNothingElse() {
+        Optional<Long> set = Optional.of(1_000L);
+        BlockTerms plain = new BlockTerms(RuleSet.SECOND, Optional.empty(), set);
+        Block rewind = block(OPEN, plain);
+        Membership rewound =
+                Membership.genesis(OPEN.memberSet()).after(rewind, OPEN.type(), OPEN.admission());
+        Block paying =
+                new Block(
+                        rewind.header(),
+                        List.of(rewind.transactions().getFirst(), rewind.transactions().getFirst()),
+                        rewind.masternodeRewards());
+        TransactionRules rules =
+                new TransactionRules(OPEN.type(), OPEN.hash(), new Ed25519()).under(RuleSet.SECOND);
+
+        assertThat(violation(OPEN, RuleSet.FIRST, plain))
+                .contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(
+                        violation(
+                                OPEN,
+                                RuleSet.SECOND,
+                                new BlockTerms(RuleSet.SECOND, REMOVAL.motion(), set)))
+                .contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(violation(OPEN, RuleSet.SECOND, paying))
+                .contains(BlockVerdict.Violation.WRONG_COINBASE);
+        assertThat(
+                        new BlockRules(OPEN, rules)
+                                .check(
+                                        ChainState.genesis(OPEN),
+                                        rewound,
+                                        rewind,
+                                        _ -> Optional.empty(),
+                                        _ -> false))
+                .isInstanceOf(BlockVerdict.Invalid.class);
     }
 
     private static Genesis open(List<Member> members) {

@@ -189,6 +189,14 @@ public final class ConsensusDriver {
                         atMost.isNegative() ? Duration.ZERO : atMost));
     }
 
+    /** Forgets the current height, whose votes were signed under a voting ID that has ended. The key must not be locked. */
+    public void discardHeight() {
+        deciding = Optional.empty();
+        protection
+                .record()
+                .ifPresent(_ -> protection.persist(ConsensusRecord.committed(chain.height())));
+    }
+
     /** Abandons the current height if block sync has committed it. */
     public void abandonIfCommitted() {
         deciding = deciding.filter(current -> current.height() > chain.height());

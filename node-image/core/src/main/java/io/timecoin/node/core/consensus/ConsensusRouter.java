@@ -19,6 +19,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -122,31 +123,31 @@ public final class ConsensusRouter {
 
     /** Hints to the signature verifier that this certificate will be verified soon. */
     public void expect(CommitCertificate certificate) {
-        verifier(certificate.height()).expect(certificate);
+        verifier(certificate, chain.membership().branch()).expect(certificate);
     }
 
-    /** Returns why a certificate of any height is invalid, or empty if a quorum of the voters signed it. */
-    public Optional<String> faultOf(CommitCertificate certificate) {
+    /** Returns why a certificate of any height is invalid, or empty if a quorum of the voters signed it on this branch. */
+    public Optional<String> faultOf(CommitCertificate certificate, Branch branch) {
         if (chain.recovery().certifies(certificate)) {
             return Optional.empty();
         }
-        return faultOf(verifier(certificate.height()).verify(certificate));
+        return faultOf(verifier(certificate, branch).verify(certificate));
     }
 
     /**
      * Returns why a certificate does not prove that its height was reached. The voters of a distant height are unknown
      * until the blocks below it arrive, so there it is enough that one honest known voter has signed.
      */
-    public Optional<String> faultOfProof(CommitCertificate certificate) {
+    public Optional<String> faultOfProof(CommitCertificate certificate, Branch branch) {
         if (chain.recovery().awaited().isPresent()) {
             // No known voter need survive the recovery. The node votes for nothing meanwhile, so a
             // false height costs only a request.
             return Optional.empty();
         }
         boolean far = certificate.height() > chain.height() + 1;
-        return far && chain.mayChangeMembers()
-                ? faultOfWitnesses(certificate)
-                : faultOf(certificate);
+        return far && (chain.mayChangeMembers() || branch.isRewound())
+                ? faultOfWitnesses(certificate, branch)
+                : faultOf(certificate, branch);
     }
 
     /**
@@ -159,7 +160,7 @@ public final class ConsensusRouter {
         if (!areSetsKnown || (certificate.round() == RecoveryId.ROUND && membership.number() > 0)) {
             return Optional.empty();
         }
-        return faultOf(certificate)
+        return faultOf(certificate, Branch.ORIGINAL)
                 .filter(_ ->
                         membership.earlier().stream()
                                 .noneMatch(voters -> isValidFor(voters, certificate)));
@@ -172,8 +173,8 @@ public final class ConsensusRouter {
     }
 
     /** Returns why a certificate does not prove that at least one honest known voter signed it. */
-    public Optional<String> faultOfWitnesses(CommitCertificate certificate) {
-        return faultOf(verifier(certificate.height()).verifyWitnesses(certificate));
+    public Optional<String> faultOfWitnesses(CommitCertificate certificate, Branch branch) {
+        return faultOf(verifier(certificate, branch).verifyWitnesses(certificate));
     }
 
     private static Optional<String> faultOf(
@@ -263,6 +264,10 @@ public final class ConsensusRouter {
 
     private ConsensusVerifier verifier(long height) {
         return new ConsensusVerifier(chain.context(height), signatures);
+    }
+
+    private ConsensusVerifier verifier(CommitCertificate certificate, Branch branch) {
+        return new ConsensusVerifier(chain.context(certificate.height(), branch), signatures);
     }
 
     private void refuse(ConnectionId from, Refusal reason, String sentence) {

@@ -72,6 +72,12 @@ public sealed interface NodeReport extends NodeAction {
 
     record Halted(String reason) implements NodeReport {}
 
+    /** The node has committed a rewind block, which begins the voter set with this number. */
+    record Rewound(long height, long set) implements NodeReport {}
+
+    /** The node was rewound, but too many voters were not, so it follows them from this height without a rewind block. */
+    record RewindSkipped(long height) implements NodeReport {}
+
     /** The node has committed a recovery block. */
     record Recovered(RecoveryId id) implements NodeReport {}
 

@@ -13,6 +13,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,12 @@ public sealed interface Write extends NodeEffect {
     /** Forgets the lock handover that preceded a repair, because a voter set has begun above the old head. */
     record RepairEnded() implements Write {}
 
+    /** Deletes the certificates from before a repair, and the old store's head too if the chain is on another branch. */
+    record RepairChecked(boolean isSameBranch) implements Write {}
+
+    /** Stores a final transaction without locking its inputs. A block that holds it deletes it. */
+    record SavePayment(Transaction transaction) implements Write {}
+
     /** Stores a payment that a lock report names. */
     record SaveReported(ReportedPayment payment) implements Write {}
 
@@ -81,6 +88,9 @@ public sealed interface Write extends NodeEffect {
 
     /** Replaces the stored recovery state. */
     record SaveRecovery(RecoveryState state) implements Write {}
+
+    /** Replaces the stored declaration of a rewind, or deletes it. */
+    record SaveRewind(Optional<PendingRewind> rewind) implements Write {}
 
     /** Stores the finality certificate of a transaction. */
     record SaveCertificate(FinalityCertificate certificate) implements Write {}

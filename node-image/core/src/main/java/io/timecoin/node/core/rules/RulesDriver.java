@@ -88,6 +88,10 @@ public final class RulesDriver {
 
     /** Returns the terms of this node's block. Only round 0 proposes a change, so that a rejection costs one round. */
     public BlockTerms terms(int round) {
+        if (chain.isRewinding()) {
+            return new BlockTerms(
+                    chain.rules(), Optional.empty(), Optional.of(step.now().toEpochMilli()));
+        }
         BlockTerms unchanged = new BlockTerms(chain.rules());
         if (round > 0) {
             return unchanged;
@@ -109,6 +113,9 @@ public final class RulesDriver {
     /** Whether this node votes for the terms of a valid block. */
     public boolean supports(Block block) {
         BlockTerms terms = BlockTerms.of(block).orElseThrow();
+        if (chain.isRewinding()) {
+            return terms.rewind().isPresent();
+        }
         return terms.equals(new BlockTerms(chain.rules()))
                 || (isAgreed(terms) && seats.motions(step.now()).supports(terms));
     }

@@ -103,6 +103,7 @@ public final class SeatMonitor {
                 membership.set().members().stream().map(voter -> voter(voter, now)).toList(),
                 membership.standbys().stream().map(standby -> standby(standby, now)).toList(),
                 finality.hasTakenOver(),
+                isVoter() ? finality.lockedPayments(now) : 0,
                 now);
     }
 
@@ -134,7 +135,9 @@ public final class SeatMonitor {
                 finality.adoptedSet(),
                 motions.voters().stream().map(this::status).toList(),
                 motions.standbys().stream().map(standby -> status(standby, motions)).toList(),
-                endorsed.stream().map(NodeId::toHex).toList());
+                endorsed.stream().map(NodeId::toHex).toList(),
+                chain.membership().branch().firstSet(),
+                motions.freeze());
     }
 
     private Seats.Voter status(Motions.Voter voter) {

@@ -6,6 +6,7 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.sync.BlockSource;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param unspent reads the UTXO set as of the last written commit
  * @param finality reads locks and finality certificates
  * @param recovery this node's recovery statement, signed record and completed recoveries
+ * @param rewind the rewind that its owner has declared, until it is complete
  */
 public record StoredChain(
         ChainState head,
@@ -38,4 +40,5 @@ public record StoredChain(
         BlockSource blocks,
         UtxoSource unspent,
         FinalityStore finality,
-        RecoveryState recovery) {}
+        RecoveryState recovery,
+        Optional<PendingRewind> rewind) {}

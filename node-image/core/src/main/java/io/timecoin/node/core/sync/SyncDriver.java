@@ -20,6 +20,7 @@ import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.core.state.VoterActivity;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.CloseReason;
@@ -59,6 +60,7 @@ public final class SyncDriver {
     private final ConsensusDriver driver;
     private final ConsensusRouter consensus;
     private final ConflictingVoters conflicting;
+    private final ReportedChains reported;
     private final VoterActivity activity;
     private final PeerTable peers;
     private final Consumer<PeerEvent> peerTable;
@@ -78,6 +80,7 @@ public final class SyncDriver {
             ConsensusDriver driver,
             ConsensusRouter consensus,
             ConflictingVoters conflicting,
+            ReportedChains reported,
             VoterActivity activity,
             PeerTable peers,
             Consumer<PeerEvent> peerTable,
@@ -87,6 +90,7 @@ public final class SyncDriver {
         this.driver = driver;
         this.consensus = consensus;
         this.conflicting = conflicting;
+        this.reported = reported;
         this.activity = activity;
         this.peers = peers;
         this.peerTable = peerTable;
@@ -121,6 +125,7 @@ public final class SyncDriver {
 
     public void peerGone(ConnectionId peer) {
         conflicting.removeConnection(peer);
+        reported.removeConnection(peer);
         perform(sync.peerGone(peer));
     }
 
@@ -132,6 +137,23 @@ public final class SyncDriver {
     /** See {@link SyncSettings#mirror}. */
     public boolean isMirror() {
         return mirror;
+    }
+
+    /** Returns what this node tells peers about its chain. A mirror serves no blocks. */
+    public ExtensionMessage.ChainStatus chainStatus(boolean needsProof) {
+        if (mirror) {
+            return new ExtensionMessage.ChainStatus(
+                    0, chain.chainId(), Optional.empty(), Optional.empty());
+        }
+        return new ExtensionMessage.ChainStatus(
+                chain.height(),
+                chain.head().hash(),
+                chain.block(chain.height())
+                        .filter(block -> needsProof && block.height() > 0)
+                        .map(block -> ConsensusWire.toWire(block.certificate())),
+                Optional.of(chain.lowest()).filter(lowest -> lowest > 1),
+                Optional.of(chain.membership().branch()).filter(Branch::isRewound),
+                chain.rewindingSince().map(Instant::toEpochMilli));
     }
 
     /** Returns why this node's chain conflicts with that of its voters, if they have proved that it does. */
@@ -212,7 +234,7 @@ public final class SyncDriver {
      * Returns why a peer's claimed height is not accepted. A height above this node's head needs a valid certificate.
      */
     public Optional<String> faultOfHeight(
-            long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+            ConnectionId peer, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
         if (height <= chain.height()) {
             return Optional.empty();
         }
@@ -221,7 +243,7 @@ public final class SyncDriver {
         }
         return switch (ConsensusWire.parse(certificate.get())) {
             case Verification.Ok<CommitCertificate>(CommitCertificate parsed) ->
-                    consensus.faultOfProof(parsed);
+                    consensus.faultOfProof(parsed, reported.branchOf(peer));
             case Verification.Refused<CommitCertificate>(_, String sentence) ->
                     Optional.of(sentence);
         };
@@ -239,13 +261,14 @@ public final class SyncDriver {
 
     /** Records that the peer has proved this height. */
     public void proved(ConnectionId peer, long height) {
-        perform(sync.proved(peer, height));
+        perform(sync.proved(peer, reported.syncableHeight(peer, height)));
     }
 
     /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */
     public void claimed(ConnectionId peer, long height) {
-        if (chain.mayChangeMembers() && height > chain.height() + 1) {
-            perform(sync.claimed(peer, height));
+        if ((chain.mayChangeMembers() || reported.branchOf(peer).isRewound())
+                && height > chain.height() + 1) {
+            perform(sync.claimed(peer, reported.syncableHeight(peer, height)));
         }
     }
 
@@ -302,7 +325,7 @@ public final class SyncDriver {
     public Optional<String> append(CertifiedBlock block) {
         Optional<String> refusal =
                 faultOfCertificate(block)
-                        .or(() -> faultOfRecovery(block))
+                        .or(() -> faultOfHistory(block))
                         .or(() -> chain.commit(block, finality.state().contents()));
         if (refusal.isPresent()) {
             handleLocalFault(block, refusal.get());
@@ -320,7 +343,7 @@ public final class SyncDriver {
      * the block.
      */
     private void handleLocalFault(CertifiedBlock block, String refusal) {
-        if (faultOfCertificate(block).or(() -> faultOfRecovery(block)).isPresent()) {
+        if (faultOfCertificate(block).or(() -> faultOfHistory(block)).isPresent()) {
             return;
         }
         if (!block.block().header().previousHash().equals(chain.head().hash())) {
@@ -332,14 +355,18 @@ public final class SyncDriver {
         }
     }
 
-    private Optional<String> faultOfRecovery(CertifiedBlock block) {
+    private Optional<String> faultOfHistory(CertifiedBlock block) {
         return chain.recovery()
                 .contradictedBy(block.certificate())
-                .map(id -> "it contradicts recovery " + id);
+                .map(id -> "it contradicts recovery " + id)
+                .or(() -> reported.faultOf(block, step.now()));
     }
 
     private Optional<String> faultOfCertificate(CertifiedBlock block) {
-        return isOfBlock(block) ? consensus.faultOf(block.certificate()) : Optional.of(WRONG_BLOCK);
+        return isOfBlock(block)
+                ? consensus.faultOf(
+                        block.certificate(), chain.membership().branch().after(block.block()))
+                : Optional.of(WRONG_BLOCK);
     }
 
     private static boolean isOfBlock(CertifiedBlock block) {

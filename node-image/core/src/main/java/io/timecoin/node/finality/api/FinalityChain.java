@@ -3,6 +3,7 @@ package io.timecoin.node.finality.api;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.MemberSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,27 @@ public interface FinalityChain {
 
     /** Returns the voter set with this number, if it is the current one or a known earlier one. */
     Optional<MemberSet> setOf(long number);
+
+    /** Returns the number of the first voter set since the latest rewind; 0 if there was none. */
+    default long firstSet() {
+        return 0;
+    }
+
+    /** Whether a recovery may have begun the current voter set. */
+    default boolean followsRecovery() {
+        return false;
+    }
+
+    /** Returns this node's standing. {@link FinalityEvent.StandingChanged} follows each change. */
+    default Standing standing() {
+        return Standing.CURRENT;
+    }
+
+    /** Returns the height of the head. */
+    long height();
+
+    /** Returns the hash of a block, unless this node lacks it. */
+    Optional<Hash> blockHash(long height);
 
     /** Returns the voters that may sign the report: those of its set, or the current ones if it forwards locks. */
     default Optional<MemberSet> signersOf(LockReport report) {

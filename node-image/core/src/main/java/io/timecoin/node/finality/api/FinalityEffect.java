@@ -34,6 +34,12 @@ public sealed interface FinalityEffect {
     /** Persist that {@link FinalityStore#adoptedBeforeRepair} no longer applies. */
     record RepairEnded() implements FinalityEffect {}
 
+    /** Delete {@link FinalityStore#certificatesBeforeRepair}, and {@link FinalityStore#repaired} too if the chain is on another branch. */
+    record RepairChecked(boolean isSameBranch) implements FinalityEffect {}
+
+    /** Persist a final transaction without locking its inputs. */
+    record KeepPayment(Transaction transaction) implements FinalityEffect {}
+
     /** Persist a reported payment. */
     record KeepReported(ReportedPayment payment) implements FinalityEffect {}
 

@@ -56,6 +56,9 @@ public sealed interface FinalityEvent {
     /** A block was committed; the UTXO set already reflects it. */
     record Committed(Block block) implements FinalityEvent {}
 
+    /** {@link FinalityChain#standing} has changed from this value. */
+    record StandingChanged(Standing before) implements FinalityEvent {}
+
     /** Requests an approval probe, which shows that this masternode can approve payments when there are none. */
     record ProbeRequested() implements FinalityEvent {}
 

@@ -20,10 +20,13 @@ public interface FinalityStore {
         return certificate(txid);
     }
 
-    /** Lazily reads the unconfirmed transactions for which this node holds locks. */
+    /** Lazily reads the unconfirmed transactions for which this node holds locks or a certificate. */
     Stream<Transaction> pending();
 
-    /** Returns an unconfirmed transaction for which this node holds locks. */
+    /** Returns about how many transactions {@link #pending} has, without reading them. */
+    long pendingCount();
+
+    /** Returns one of the {@link #pending} transactions. */
     Optional<Transaction> transaction(Hash txid);
 
     /** Returns a payment that a lock report lists and that this node has not locked. */
@@ -55,4 +58,10 @@ public interface FinalityStore {
      * set, although it has to take the locks over again.
      */
     long adoptedBeforeRepair();
+
+    /** Returns what the store had reached before its latest repair, unless the chain has turned out to be on another branch. */
+    Optional<RepairedStore> repaired();
+
+    /** Lazily reads the certificates that the pending transactions had before a repair. No other method returns them. */
+    Stream<FinalityCertificate> certificatesBeforeRepair();
 }

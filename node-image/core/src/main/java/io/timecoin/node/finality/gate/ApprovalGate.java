@@ -57,7 +57,7 @@ public final class ApprovalGate {
     public boolean allowsReports() {
         return isClearOf(obstacle ->
                 switch (obstacle) {
-                    case HALTED, RECOVERY, BEHIND, STORE_INCOMPLETE, SYNCING -> true;
+                    case HALTED, RECOVERY, REWIND, BEHIND, STORE_INCOMPLETE, SYNCING -> true;
                     case NOT_A_VOTER, HANDOVER, BACKLOG, UNCHECKED_REPORTS -> false;
                 });
     }
@@ -77,6 +77,7 @@ public final class ApprovalGate {
             case NOT_A_VOTER -> own.filter(chain.members()::contains).isEmpty();
             case HALTED -> key.isHalted();
             case RECOVERY -> key.isRecovering();
+            case REWIND -> chain.standing().voidsCertificates();
             case BEHIND -> key.isBehind();
             case STORE_INCOMPLETE -> !key.isIntact();
             case HANDOVER -> store.adopted() != chain.set();

@@ -8,6 +8,9 @@ public enum ApprovalObstacle {
     HALTED,
     /** Its recovery statement promises that it locks nothing more, or it awaits the blocks of a recovery. */
     RECOVERY,
+    /** It awaits the rewind block that its owner has asked for, or is on a branch that a rewind has dropped. */
+    REWIND,
+
     /** It has not caught up with its peers. */
     BEHIND,
     /** A lock is absent, and the block that would refuse a rival in its place may be too. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Looks up the transactions for which this node holds locks and that no block has decided. */
+/** Looks up the transactions for which this node holds locks or a certificate, and that no block has decided. */
 public final class LockedTransactions {
     private final BufferedStore store;
     private final Mempool mempool;
@@ -80,6 +80,14 @@ public final class LockedTransactions {
     void add(Transaction transaction) {
         store.saveLocks(transaction);
         txids = Optional.empty();
+    }
+
+    /** Stores a final transaction whose inputs this node has not locked. Reports list it, and the next takeover locks it. */
+    public void keep(Transaction transaction) {
+        if (find(transaction.txid()).isEmpty()) {
+            store.savePayment(transaction);
+            txids = Optional.empty();
+        }
     }
 
     /** Makes {@link #txids()} read the store again. */

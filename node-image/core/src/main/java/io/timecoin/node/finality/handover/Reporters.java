@@ -4,7 +4,6 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.masternode.Member;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Determines which masternodes take part in a lock handover and how many of their reports complete it. */
@@ -16,7 +15,7 @@ record Reporters(FinalityChain chain) {
 
     /** Whether the key was a voter in this set or any later one, including the current set. */
     boolean votedSince(long set, PublicKey key) {
-        return LongStream.rangeClosed(set, chain.set()).anyMatch(number -> votedIn(number, key));
+        return knownSets().anyMatch(number -> number >= set && votedIn(number, key));
     }
 
     /** Whether the key may forward the set's locks after a takeover. It need not have been a voter in that set. */
@@ -44,12 +43,17 @@ record Reporters(FinalityChain chain) {
 
     /** Returns the voters of every known set, any of which may hold a certificate of an ended set. */
     List<PublicKey> witnesses() {
-        return LongStream.iterate(chain.set(), set -> set >= 0, set -> set - 1)
+        return knownSets()
                 .mapToObj(chain::setOf)
-                .takeWhile(Optional::isPresent)
                 .flatMap(set -> set.orElseThrow().members().stream())
                 .map(Member::publicKey)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the numbers of the sets whose voters this node knows, newest first. */
+    LongStream knownSets() {
+        return LongStream.iterate(
+                chain.set(), set -> set >= 0 && chain.setOf(set).isPresent(), set -> set - 1);
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.node.finality.handover;
 
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict;
@@ -146,8 +147,11 @@ final class Takeover {
             unknownParent
                     .filter(parent -> !parent.equals(payment.awaited()))
                     .ifPresent(parent -> reported.add(payment.awaiting(parent)));
-        } else if (isValid(transaction, inputs)) {
+        } else if (isValid(transaction, inputs, chain.rules())) {
             take(payment, isApproving);
+        } else if (isValid(transaction, inputs, RuleSet.NEWEST)) {
+            // The reporter may be past an activation that this node has yet to reach.
+            reported.add(payment.awaiting(ReportedPayment.UNCHECKED));
         }
     }
 
@@ -160,8 +164,8 @@ final class Takeover {
         }
     }
 
-    private boolean isValid(Transaction transaction, UtxoSource inputs) {
-        return rules.under(chain.rules()).checkInputs(transaction, inputs)
+    private boolean isValid(Transaction transaction, UtxoSource inputs, RuleSet ruleSet) {
+        return rules.under(ruleSet).checkInputs(transaction, inputs)
                 instanceof TransactionVerdict.Valid;
     }
 

@@ -10,6 +10,7 @@ import static io.timecoin.node.wire.codec.JsonTypes.list;
 import static io.timecoin.node.wire.codec.JsonVariants.unit;
 import static io.timecoin.node.wire.codec.JsonVariants.variant;
 
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
@@ -37,13 +38,21 @@ final class ExtensionJson {
                             ConsensusJson.BLOCK_COMMIT,
                             CertifiedBlockData::certificate));
 
+    private static final JsonType<Branch> BRANCH =
+            struct(
+                    Branch::new,
+                    field("height", U64, Branch::height),
+                    field("first_set", U64, Branch::firstSet));
+
     private static final JsonType<ChainStatus> CHAIN_STATUS =
             struct(
                     ChainStatus::new,
                     field("height", U64, ChainStatus::height),
                     field("head_hash", HASH, ChainStatus::headHash),
                     optional("certificate", ConsensusJson.BLOCK_COMMIT, ChainStatus::certificate),
-                    extra("lowest_height", U64, ChainStatus::lowestHeight));
+                    extra("lowest_height", U64, ChainStatus::lowestHeight),
+                    extra("branch", BRANCH, ChainStatus::branch),
+                    extra("rewinding_since", U64, ChainStatus::rewindingSince));
 
     private static final JsonType<GetCertifiedBlocks> GET_CERTIFIED_BLOCKS =
             struct(

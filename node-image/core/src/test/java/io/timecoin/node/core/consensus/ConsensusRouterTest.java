@@ -11,6 +11,7 @@ import io.timecoin.node.core.UnconnectedNode;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.masternode.Branch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -23,9 +24,9 @@ class ConsensusRouterTest {
 
     @Test
     void aBlockNeedsAQuorumOfTheCurrentVoters() {
-        assertThat(router.faultOf(certificate(1, 0, 4, 5, 6))).isEmpty();
-        assertThat(router.faultOf(certificate(1, 0, 4, 5))).isPresent();
-        assertThat(router.faultOf(certificate(1, 0, 0, 1, 2))).isPresent();
+        assertThat(router.faultOf(certificate(1, 0, 4, 5, 6), Branch.ORIGINAL)).isEmpty();
+        assertThat(router.faultOf(certificate(1, 0, 4, 5), Branch.ORIGINAL)).isPresent();
+        assertThat(router.faultOf(certificate(1, 0, 0, 1, 2), Branch.ORIGINAL)).isPresent();
     }
 
     @Test
@@ -37,18 +38,18 @@ class ConsensusRouterTest {
                         1,
                         recovered.block(),
                         List.of(node.key(4).publicKey()));
-        assertThat(router.faultOf(recovered)).isPresent();
+        assertThat(router.faultOf(recovered, Branch.ORIGINAL)).isPresent();
 
         node.chain.recovery().configure(List.of(new RecoveryId(1, List.of(seal))));
 
-        assertThat(router.faultOf(recovered)).isEmpty();
+        assertThat(router.faultOf(recovered, Branch.ORIGINAL)).isEmpty();
     }
 
     @Test
     void theNextHeightIsProvenByAQuorumAndADistantOneByAnHonestVoter() {
-        assertThat(router.faultOfProof(certificate(1, 0, 4, 5))).isPresent();
-        assertThat(router.faultOfProof(certificate(2, 0, 4, 5))).isEmpty();
-        assertThat(router.faultOfProof(certificate(2, 0, 4, 7, 8))).isPresent();
+        assertThat(router.faultOfProof(certificate(1, 0, 4, 5), Branch.ORIGINAL)).isPresent();
+        assertThat(router.faultOfProof(certificate(2, 0, 4, 5), Branch.ORIGINAL)).isEmpty();
+        assertThat(router.faultOfProof(certificate(2, 0, 4, 7, 8), Branch.ORIGINAL)).isPresent();
     }
 
     @Test

@@ -226,7 +226,9 @@ class DoubleSignProtectionTest {
                         height -> Optional.of(head).filter(_ -> height == HEAD),
                         _ -> Optional.empty(),
                         disk,
-                        RecoveryState.NONE);
+                        RecoveryState.NONE,
+                        Optional.empty());
+        step.begin(genesis.slotTime(HEAD));
         StubSignatures keys = new StubSignatures();
         NodeSettings settings = UnconnectedNode.settings(genesis, keys.signer("node"));
         return new DoubleSignProtection(

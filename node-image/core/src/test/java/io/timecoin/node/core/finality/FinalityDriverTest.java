@@ -18,6 +18,7 @@ import io.timecoin.node.finality.BlockContent;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
@@ -169,7 +170,7 @@ class FinalityDriverTest {
 
     @Test
     void theStartAndEachBlockReachFinality() {
-        node.finality.start();
+        node.finality.start(Standing.CURRENT);
         assertThat(node.step.end()).hasAtLeastOneElementOfType(NodeEffect.Arm.class);
         node.approve(payment);
 

@@ -105,6 +105,10 @@ public abstract class DataCommand implements Callable<Integer> {
             },
             mixinStandardHelpOptions = true)
     public static final class Restore extends DataCommand {
+        private static final String REWIND_ADVICE =
+                " with a rewind block, once a quorum of rewound voters runs. A node that lacks that block, or is older than 1.5.0,"
+                        + " still trusts the dropped branch: there, wait for a block before you trust a payment";
+
         @Parameters(
                 paramLabel = "DIR",
                 description =
@@ -142,7 +146,9 @@ public abstract class DataCommand implements Callable<Integer> {
             }
             if (rewind) {
                 long height = Backup.rewind(directory, setup.identity());
-                told.append("; the chain continues from height ").append(height);
+                told.append("; the chain continues from height ")
+                        .append(height)
+                        .append(REWIND_ADVICE);
             }
             told.append(describeAbstention(directory));
             aside.ifPresent(old -> told.append("; the old data is in ").append(old));

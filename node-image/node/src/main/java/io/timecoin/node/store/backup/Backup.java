@@ -4,6 +4,7 @@ import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.JournalWriter;
@@ -82,8 +83,8 @@ public final class Backup {
     }
 
     /**
-     * Declares that the key has signed and approved nothing beyond this store, so that it signs immediately. Otherwise
-     * masternodes that all start from a backup would wait for each other's blocks (backups.md, Rewind a chain).
+     * Declares that the key has signed and approved nothing beyond this store, so that it votes for a rewind block
+     * immediately. Otherwise masternodes that all start from a backup would wait for each other's blocks (backups.md, Rewind a chain).
      *
      * @return the height from which the chain continues
      */
@@ -96,6 +97,8 @@ public final class Backup {
                     List.of(
                             new Write.SaveRecord(decided.toBytes()),
                             new Write.Abstain(0),
+                            new Write.RepairChecked(false),
+                            new Write.SaveRewind(Optional.of(PendingRewind.declaredAt(height))),
                             new Write.Adopted(
                                     state.membership().map(Membership::number).orElse(0L))));
             return height;

@@ -82,24 +82,42 @@ class RepairCommandsTest {
     }
 
     @Test
-    void aNetworkThatIsRewoundAsAWholeApprovesBelowItsOldHead() throws Exception {
+    void aNetworkThatIsRewoundAsAWholeBeginsANewBranchBelowItsOldHead() throws Exception {
         for (TestNode node : nodes) {
             assertThat(run(node, "restore", folder.resolve("backup").toString(), "--rewind"))
+                    .contains("wait for a block")
                     .doesNotContain("approves payments again");
         }
         TestNode first = nodes.getFirst();
 
         start(List.of(first));
-        first.await("it approves", () -> status(first).payments().approves());
+        assertThat(status(first).payments().reason()).startsWith("waits for the rewind block");
         assertThat(first.height()).isLessThan(oldHead);
 
-        start(nodes.subList(1, 3));
+        start(nodes.subList(1, 2));
+        first.await("it approves", () -> status(first).payments().approves());
+        start(nodes.subList(2, 3));
         first.awaitHeight(oldHead + 1);
         String txid =
                 first.pay(Address.of(first.signer().publicKey(), NetworkType.TESTNET).toString());
         first.await(
                 "a block with the payment",
                 () -> first.call("gettransaction", txid).path("confirmations").asLong() > 0);
+
+        // The data commands know the rewind block too.
+        long set = status(first).seats().set();
+        assertThat(set).isGreaterThan(1);
+        TestNode last = nodes.getLast();
+        run(first, "backup", folder.resolve("rewound").toString());
+        run(first, "snapshot", "export", folder.resolve("rewound.snapshot").toString());
+        last.stop();
+        run(last, "restore", folder.resolve("rewound").toString());
+        run(last, "rebuild");
+        run(last, "verify");
+        run(last, "snapshot", "import", folder.resolve("rewound.snapshot").toString());
+        start(List.of(last));
+        last.await("it approves", () -> status(last).payments().approves());
+        assertThat(status(last).seats().set()).isEqualTo(set);
     }
 
     private void start(List<TestNode> starting) throws Exception {

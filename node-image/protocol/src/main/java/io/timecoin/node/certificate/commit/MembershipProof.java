@@ -73,7 +73,9 @@ public final class MembershipProof {
         }
         HeightContext context =
                 new HeightContext(
-                        genesis.hash(),
+                        deciding.branch()
+                                .after(block.block())
+                                .votingId(genesis.hash(), block.height()),
                         block.height(),
                         block.block().header().previousHash(),
                         deciding.set());

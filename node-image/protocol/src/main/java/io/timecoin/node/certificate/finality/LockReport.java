@@ -36,6 +36,9 @@ public record LockReport(
     /** Maximum number of parts: enough for a full mempool of locked transactions and as many abandoned ones. */
     public static final int MAX_PARTS = 128;
 
+    /** Maximum number of transactions in a whole report. */
+    public static final int MAX_REPORTED = MAX_PARTS * MAX_TRANSACTIONS;
+
     private static final Bytes DOMAIN = Bytes.utf8("TIME lock report/1\n");
     private static final Bytes TAKEN_OVER = Bytes.utf8("TIME locks taken over/1\n");
 

@@ -1,0 +1,36 @@
+package io.timecoin.node.finality.api;
+
+import io.timecoin.node.chain.BincodeReader;
+import io.timecoin.node.chain.BincodeWriter;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+
+/**
+ * What a store had reached before a repair replaced its blocks. It holds only on a chain that has the same block (finality.md, Approving after a repair).
+ *
+ * @param height of its head; 0 if that was unreadable
+ * @param head the hash of the block at that height
+ * @param adopted the latest voter set whose lock handover the kept locks reflect
+ */
+public record RepairedStore(long height, Hash head, long adopted) {
+    /** Returns what to keep if the store that has replaced this one is repaired in turn. One that is not back at this head knows less. */
+    public RepairedStore followedBy(RepairedStore next) {
+        return next.height < height
+                ? this
+                : new RepairedStore(next.height, next.head, Math.max(adopted, next.adopted));
+    }
+
+    /** Returns the stored form. */
+    public Bytes toBytes() {
+        return new BincodeWriter().u64(height).raw(head.bytes()).u64(adopted).toBytes();
+    }
+
+    /**
+     * Reads what {@link #toBytes} wrote.
+     *
+     * @throws IllegalArgumentException for anything else
+     */
+    public static RepairedStore fromBytes(Bytes image) {
+        return BincodeReader.readAll(image, in -> new RepairedStore(in.u64(), in.hash(), in.u64()));
+    }
+}

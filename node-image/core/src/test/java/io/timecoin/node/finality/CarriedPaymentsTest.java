@@ -1,0 +1,277 @@
+package io.timecoin.node.finality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.finality.api.Standing;
+import io.timecoin.node.finality.gate.ApprovalObstacle;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What masternode 0 calls final after a restart, a repair, a recovery and a rewind. */
+class CarriedPaymentsTest extends ScriptedVoters {
+    private final Transaction payment = world.payment();
+    private final Transaction rival = world.secondPayment();
+
+    @Test
+    void aFinalPaymentWhoseRivalItHadLockedOutlastsARestart() {
+        finalOverOwnLock();
+
+        restart();
+
+        assertThat(includable()).containsExactly(payment);
+        assertThat(holderOfInput(payment)).contains(rival.txid());
+        assertThat(node.newestApprovals()).isEmpty();
+    }
+
+    @Test
+    void aPaymentThatThePreviousSetMadeFinalOutlastsARestart() {
+        changeSet();
+        show(payment, 0);
+
+        restart();
+
+        assertThat(finalPayments()).containsExactly(payment);
+    }
+
+    @Test
+    void aRepairedNodeCallsItsPaymentsFinalAgainOnceItHasItsOldHeadAndHasCaughtUp() {
+        finalOverOwnLock();
+        repairAtHeightOne();
+        assertThat(finalPayments()).isEmpty();
+
+        commit(FinalityWorld.CHAIN);
+        assertThat(finalPayments()).isEmpty();
+        become(Standing.CURRENT);
+
+        assertThat(includable()).containsExactly(payment);
+        assertThat(world.disk.certificatesBeforeRepair()).isEmpty();
+        restart();
+        assertThat(includable()).containsExactly(payment);
+    }
+
+    @Test
+    void aRepairedNodeForgetsItsCertificatesOnAnotherBranch() {
+        finalOverOwnLock();
+        repairAtHeightOne();
+        become(Standing.CURRENT);
+
+        commit(Hash.ZERO);
+
+        assertThat(finalPayments()).isEmpty();
+        assertThat(world.disk.certificatesBeforeRepair()).isEmpty();
+        assertThat(world.disk.repaired()).isEmpty();
+    }
+
+    @Test
+    void aRepairedNodeForgetsItsCertificatesIfARewindFollowedItsOldHead() {
+        finalOverOwnLock();
+        repairAtHeightOne();
+        commit(FinalityWorld.CHAIN);
+        commitRewindBlock();
+
+        become(Standing.CURRENT);
+
+        assertThat(finalPayments()).isEmpty();
+        assertThat(world.disk.certificates()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "on the old branch: {0}")
+    @ValueSource(booleans = {true, false})
+    void aRepairedVoterReportsAsBeforeOnceItHasItsOldHead(boolean isSameBranch) {
+        assertThat(approvedAfter(payment)).hasSize(1);
+        handOver(List.of());
+        repairAtHeightOne();
+        become(Standing.CURRENT);
+        world.beginSet(4);
+        assertThat(node.reportOf(1)).isEmpty();
+
+        commit(isSameBranch ? FinalityWorld.CHAIN : Hash.ZERO);
+
+        assertThat(node.reportOf(1))
+                .flatMap(report -> report.txids())
+                .isEqualTo(isSameBranch ? List.of(payment.txid()) : List.of());
+        assertThat(node.reportOf(0).getFirst().takenOver().isPresent()).isEqualTo(isSameBranch);
+    }
+
+    @Test
+    void aRepairedSoleVoterTakesOverFromItself() {
+        world.beginSet(1);
+        world.disk.adopt(1);
+        repairAtHeightOne();
+        commit(FinalityWorld.CHAIN);
+        become(Standing.CURRENT);
+
+        take(RESEND);
+
+        assertThat(node.hasTakenOver()).isTrue();
+    }
+
+    @Test
+    void aTakeoverAsksAboutThePreviousSetAndInTurnAboutEveryOtherKnownOne() {
+        List.of(5, 4, 5, 4).forEach(world::beginSet);
+        List<FinalityEffect> asked = new ArrayList<>(restart());
+        asked.addAll(take(RESEND));
+        asked.addAll(take(RESEND));
+
+        assertThat(only(FinalityEffect.AskReports.class, asked))
+                .map(FinalityEffect.AskReports::set)
+                .containsExactly(3L, 2L, 3L, 1L, 3L, 0L);
+    }
+
+    @Test
+    void aNodeThatHasTakenOverNothingIgnoresTheCertificatesOfFormerVoters() {
+        List.of(5, 4).forEach(world::beginSet);
+        restart();
+
+        show(payment, 0);
+
+        assertThat(finalPayments()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "the voters have changed meanwhile: {0}")
+    @ValueSource(booleans = {true, false})
+    void aNodeThatIsBehindCallsAPaymentFinalOnlyIfItsVotersTurnOutToBeCurrent(boolean haveChanged) {
+        become(Standing.BEHIND);
+        show(payment, 0);
+        assertThat(finalPayments()).isEmpty();
+
+        if (haveChanged) {
+            changeSet();
+            show(payment, 0);
+        }
+        become(Standing.CURRENT);
+
+        assertThat(finalPayments()).hasSize(haveChanged ? 0 : 1);
+    }
+
+    @Test
+    void afterARecoveryACertificateOfThePreviousSetDisplacesNoPayment() {
+        world.followsRecovery = true;
+        handOver(List.of());
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+
+        show(payment, 0);
+        approveAtOthers(rival, 3);
+
+        assertThat(includable()).containsExactly(rival);
+    }
+
+    @Test
+    void aCertificateOfTheCurrentSetOverrulesAPaymentThatARecoveryHasLost() {
+        show(payment, 0);
+        changeSet();
+
+        show(rival, 1);
+
+        assertThat(includable()).containsExactly(rival);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REWINDING", "DROPPED"})
+    void aNodeThatKnowsOfARewindNeitherApprovesNorOffersCertificates(Standing standing) {
+        show(payment, 0);
+        if (standing == Standing.REWINDING) {
+            world.standing = standing;
+            restart();
+        } else {
+            become(standing);
+        }
+
+        assertThat(node.obstacles()).containsExactly(ApprovalObstacle.REWIND);
+        assertNotOffered();
+    }
+
+    @Test
+    void aRewindBlockEndsTheCertificatesAndNeedsNoHandover() {
+        show(payment, 0);
+
+        commitRewindBlock();
+
+        assertNotOffered();
+        restart();
+        assertNotOffered();
+        assertThat(node.hasTakenOver()).isTrue();
+    }
+
+    @Test
+    void theCertificateOfAPaymentInAKeptBlockIsStillServed() {
+        show(payment, 0);
+        take(world.commit(NOW, payment));
+
+        commitRewindBlock();
+
+        assertThat(node.contents().certificate(payment.txid())).isPresent();
+    }
+
+    @Test
+    void theFinalPaymentsOfTheBackupAreApprovedAgainEvenOverALockOfTheirRival() {
+        Transaction child = world.paymentAfter(payment);
+        finalOverOwnLock();
+        show(child, 0);
+        world.nextSlot = NOW.plus(Duration.ofDays(1));
+        world.standing = Standing.REWINDING;
+        restart();
+        assertThat(approvedAfter(rival)).isEmpty();
+
+        commitRewindBlock();
+        become(Standing.CURRENT);
+
+        assertThat(finalPayments()).isEmpty();
+        assertThat(approvedAfter(rival)).containsExactly(payment.txid());
+        approveAtOthers(payment, 2);
+        assertThat(approvedAfter()).containsExactly(child.txid());
+    }
+
+    private void assertNotOffered() {
+        assertThat(finalPayments()).isEmpty();
+        assertThat(node.contents().certificate(payment.txid())).isEmpty();
+        assertThat(only(FinalityEffect.Show.class, resendAfter(Duration.ofSeconds(30)))).isEmpty();
+    }
+
+    private void finalOverOwnLock() {
+        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        show(payment, 0);
+        assertThat(finalPayments()).containsExactly(payment);
+    }
+
+    /** The old head has the hash {@link FinalityWorld#CHAIN}. */
+    private void repairAtHeightOne() {
+        world.disk.keepOnlySigningState(1, FinalityWorld.CHAIN);
+        world.standing = Standing.BEHIND;
+        restart();
+    }
+
+    private void commit(Hash block) {
+        world.blocks.add(block);
+        take(world.commit(NOW));
+    }
+
+    private void commitRewindBlock() {
+        world.beginSet(4);
+        world.firstSet = 1;
+        commit(Hash.ZERO);
+    }
+
+    private void become(Standing next) {
+        Standing before = world.standing;
+        world.standing = next;
+        take(new FinalityEvent.StandingChanged(before));
+    }
+
+    private List<Transaction> finalPayments() {
+        return node.contents().pending().stream()
+                .filter(PendingView::isFinal)
+                .map(PendingView::transaction)
+                .toList();
+    }
+}
