@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,7 +183,27 @@ class ProvenFinalityTest {
         assertThat(text()).contains("final: certificate 3/4 is valid", "masternode set: block 2:");
     }
 
-    private int run() {
+    @Test
+    void aKeptCertificateProvesNothingAfterARewindUnlessTheChainHasItsPayment() throws IOException {
+        String file =
+                Files.writeString(folder.resolve("certificate"), certify(SIGNERS).toBytes().toHex())
+                        .toString();
+        node.status("{\"seats\":{\"set\":1}}");
+        assertThat(run("--certificate", file)).isZero();
+
+        node.status("{\"seats\":{\"set\":1798972800000,\"firstSet\":1798972800000}}");
+        node.refuse("gettransaction", StubNode.NOT_FOUND);
+        assertThat(run("--certificate", file)).isEqualTo(1);
+        assertThat(text()).contains("not proven: the chain was rewound after voter set 1");
+
+        node.answer(
+                "gettransaction",
+                "{\"state\":\"confirmed\",\"hex\":\"%s\"}"
+                        .formatted(Bincode.encode(joining(signer(5))).toHex()));
+        assertThat(run("--certificate", file)).isZero();
+    }
+
+    private int run(String... options) {
         CliContext context =
                 new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
@@ -192,14 +213,18 @@ class ProvenFinalityTest {
                         new Terminal(stream(), stream(), false));
         return TimeCli.run(
                 context,
-                "finality",
-                TXID.toHex(),
-                "--genesis",
-                folder.resolve("genesis.json").toString(),
-                "--rpc-url",
-                node.url(),
-                "--rpc-cookie",
-                folder.resolve("cookie").toString());
+                Stream.concat(
+                                Stream.of(
+                                        "finality",
+                                        TXID.toHex(),
+                                        "--genesis",
+                                        folder.resolve("genesis.json").toString(),
+                                        "--rpc-url",
+                                        node.url(),
+                                        "--rpc-cookie",
+                                        folder.resolve("cookie").toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     private PrintStream stream() {
@@ -211,7 +236,7 @@ class ProvenFinalityTest {
     }
 
     /** Certifies the payment in set 1, with approvals that cover only this payment. */
-    private void certify(List<Signer> approvers) {
+    private FinalityCertificate certify(List<Signer> approvers) {
         Hash root = Sha256.hash(Bytes.of((byte) 0), TXID.bytes());
         Bytes message =
                 Sha256.hash(
@@ -233,6 +258,7 @@ class ProvenFinalityTest {
                                 .toList());
         node.answer(
                 "getfinalityproof", "{\"certificate\":\"%s\"}".formatted(certificate.toBytes()));
+        return certificate;
     }
 
     private void show(Block block, List<Signer> signers) {

@@ -3,6 +3,7 @@ package io.timecoin.timecli.finality;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Calls;
+import io.timecoin.api.Results;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
@@ -41,7 +42,7 @@ import picocli.CommandLine.TypeConversionException;
         description =
                 "Verifies a transaction's finality certificate. The masternode set is derived "
                         + "from the genesis and from verified blocks that changed it. With --genesis and "
-                        + "--certificate, no node is needed unless the set has changed.")
+                        + "--certificate, no node is needed unless the set has changed; a check without a node cannot see a rewind.")
 public final class FinalityCommand implements Callable<Integer> {
     /** Number of the genesis masternode set; later sets are derived from the chain. */
     private static final long GENESIS_SET = 0;
@@ -102,6 +103,11 @@ public final class FinalityCommand implements Callable<Integer> {
         FinalityCertificate proof = parse(certificateText(id));
         MemberSet masternodes = masternodes(network, proof.set());
         Optional<String> fault = fault(proof, id, network.hash(), masternodes);
+        if (fault.isEmpty()
+                && certificate.isPresent()
+                && (genesis.isEmpty() || proof.set() != GENESIS_SET)) {
+            fault = faultAfterRewind(proof);
+        }
         int approvals = proof.approvals().size();
         int members = masternodes.size();
         if (output.isText()) {
@@ -134,6 +140,24 @@ public final class FinalityCommand implements Callable<Integer> {
                 ? new FinalityVerifier(chainId, proof.set(), masternodes, new Ed25519())
                         .faultOf(proof)
                 : Optional.of("the certificate is for another transaction, " + proof.txid());
+    }
+
+    /** A node serves no certificate that a rewind has ended, but a payer may have kept one. */
+    private Optional<String> faultAfterRewind(FinalityCertificate proof)
+            throws RpcException, InterruptedException {
+        try (RpcClient client = node.client(context)) {
+            boolean counts =
+                    proof.set() >= client.status().seats().firstSet()
+                            || client.find(Calls.transaction(proof.txid()))
+                                    .filter(known ->
+                                            known.state() != Results.KnownTransaction.State.PENDING)
+                                    .isPresent();
+            return counts
+                    ? Optional.empty()
+                    : Optional.of(
+                            "the chain was rewound after voter set %d signed it, and no block holds the transaction"
+                                    .formatted(proof.set()));
+        }
     }
 
     private MemberSet masternodes(Genesis network, long set)

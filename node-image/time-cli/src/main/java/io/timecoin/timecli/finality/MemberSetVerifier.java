@@ -60,7 +60,11 @@ public final class MemberSetVerifier {
         }
         return proof.members()
                 .setOf(number)
-                .orElseThrow(() -> unproven("the blocks skip set " + number));
+                .orElseThrow(() ->
+                        unproven(
+                                "the blocks skip set "
+                                        + number
+                                        + ", as they do if a rewind has dropped it"));
     }
 
     /** Returns a key's registration as of the newest block, even if it has not taken effect yet. */

@@ -93,6 +93,10 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         for (String gap : shortfalls()) {
             risks.add("blocks and final payments that only the lost voters know: " + gap);
         }
+        if (!risks.isEmpty()) {
+            risks.add(
+                    "a lost payment's certificate can still convince a node that lacks the recovery block, or an offline check: there, wait for a block");
+        }
         List<Hash> contested = plan.map(RecoveryPlan::contested).orElse(List.of());
         if (!contested.isEmpty()) {
             String named =
