@@ -231,12 +231,26 @@ tests:
           - exp_labels: {severity: warning, pod: many}
             exp_annotations:
               summary: Payments that never become final are accumulating on a masternode's disk
-              action: Somebody sends rival spends. Close the P2P port to strangers, revoke their tokens, and check the count before you change the voter set.
+              action: Somebody sends rival spends. Close the P2P port to strangers, and revoke their tokens. Above 117,964 locked payments the voter set is frozen.
               runbook: docs/security.md#what-stopping-payments-costs
           - exp_labels: {severity: warning, pod: large}
             exp_annotations:
               summary: Payments that never become final are accumulating on a masternode's disk
-              action: Somebody sends rival spends. Close the P2P port to strangers, revoke their tokens, and check the count before you change the voter set.
+              action: Somebody sends rival spends. Close the P2P port to strangers, and revoke their tokens. Above 117,964 locked payments the voter set is frozen.
+              runbook: docs/security.md#what-stopping-payments-costs
+  - name: locks that freeze the seats are reported
+    interval: 1m
+    input_series:
+      - {series: 'time_node_locked_payments{pod="frozen"}', values: 117965x10}
+      - {series: 'time_node_locked_payments{pod="below"}', values: 117964x10}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: TimeSeatsFrozen
+        exp_alerts:
+          - exp_labels: {severity: critical, pod: frozen}
+            exp_annotations:
+              summary: A masternode holds more dead locks than a lock handover could safely carry, and supports no change of seats
+              action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to strangers.
               runbook: docs/security.md#what-stopping-payments-costs
   - name: a wrong clock and a chain that is ahead of all clocks are reported
     interval: 1m

@@ -24,6 +24,7 @@ public final class ObservedSeats {
     public static final int MAX_SEATS = 100;
 
     private final Optional<Seats> head;
+    private final Optional<String> frozenUntil;
     private final Set<String> ownStandbys;
     private final Set<String> atHead = new HashSet<>();
     private final Map<String, Instant> heartbeats = new HashMap<>();
@@ -38,6 +39,10 @@ public final class ObservedSeats {
             Map<String, String> nameById,
             Optional<ChainStatus> known) {
         this.head = head.map(NodeStatus::seats);
+        this.frozenUntil =
+                answers.stream()
+                        .flatMap(answer -> answer.seats().frozenUntil().stream())
+                        .findFirst();
         Stream<String> ids =
                 head.isPresent()
                         ? standbys().stream().map(Seats.Standby::nodeId)
@@ -80,6 +85,11 @@ public final class ObservedSeats {
     /** Whether motions give and take seats: on an open chain under rule set 3. False while no node answers. */
     public boolean isByMotion() {
         return head.filter(Seats::byMotion).isPresent();
+    }
+
+    /** What an own voter waits for before it supports any change of seats, if one does. */
+    public Optional<String> frozenUntil() {
+        return frozenUntil;
     }
 
     /** The standbys of all owners; none while no node answers. */

@@ -102,6 +102,13 @@ record SeatConditions(Network network, Instant now) {
         ConditionType type = ConditionType.FAULT_TOLERANT;
         int taken = network.quorum().members();
         List<String> absent = absentVoters();
+        Optional<String> frozen = network.seats().frozenUntil();
+        if (frozen.isPresent()) {
+            return no(
+                    type,
+                    ConditionReason.SEATS_FROZEN,
+                    "no voter can be replaced; every change of seats waits for " + frozen.get());
+        }
         if (taken < TOLERANT_SEATS) {
             return no(
                     type,

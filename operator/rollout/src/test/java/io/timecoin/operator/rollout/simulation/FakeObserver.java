@@ -131,7 +131,15 @@ record FakeObserver(
                         .filter(node -> seats.standbys.contains(node.name))
                         .map(node -> standby(node, counted.contains(self.name)))
                         .toList();
-        return new Seats(true, 0, 0, voters, standbys, List.of());
+        return new Seats(
+                true,
+                0,
+                0,
+                voters,
+                standbys,
+                List.of(),
+                0,
+                Optional.ofNullable(seats.frozenUntil.get(self.name)));
     }
 
     private Seats.Standby standby(FakeNode node, boolean isSeenByVoter) {

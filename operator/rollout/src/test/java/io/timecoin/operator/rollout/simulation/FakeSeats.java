@@ -2,8 +2,10 @@ package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.operator.rollout.network.Quorum;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -16,6 +18,9 @@ final class FakeSeats {
 
     /** Standbys whose heartbeats are not delivered. */
     final Set<String> unheard = new TreeSet<>();
+
+    /** What each voter waits for that supports no change of seats. */
+    final Map<String, String> frozenUntil = new TreeMap<>();
 
     /** Voters that have asked to leave, and wait for their motion. */
     final Set<String> departing = new TreeSet<>();

@@ -153,6 +153,18 @@ class SeatingTest {
     }
 
     @Test
+    void aVoterThatSupportsNoChangeOfSeatsIsReportedWithItsReason() {
+        Scenario scenario = seated(4);
+
+        scenario.network.seats.frozenUntil.put("gold-2", "fewer locks");
+        scenario.run(A_WHILE);
+
+        assertThat(condition(scenario.status(), "FaultTolerant"))
+                .isEqualTo(
+                        "False SeatsFrozen: no voter can be replaced; every change of seats waits for fewer locks");
+    }
+
+    @Test
     void aDeadFourthVoterKeepsItsSeatAndIsReported() {
         Scenario scenario = seated(4);
         assertThat(condition(scenario.status(), "FaultTolerant"))
