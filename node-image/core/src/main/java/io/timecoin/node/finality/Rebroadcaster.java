@@ -219,6 +219,6 @@ final class Rebroadcaster {
                         ? arrived.plus(BRIEF_STAY)
                         : (arrived.isAfter(lastPause) ? arrived : lastPause)
                                 .plus(pending.isReturned() ? BRIEF_STAY : EXPIRES_AFTER);
-        return !pending.isFinal() && end.isBefore(step.now());
+        return !pending.isFinal() && !pending.awaitsReapproval() && end.isBefore(step.now());
     }
 }

@@ -45,7 +45,8 @@ record StoredPayments(
     }
 
     private boolean isFinal(Transaction transaction) {
-        return store.certificate(transaction.txid()).isPresent();
+        return store.certificate(transaction.txid()).isPresent()
+                || store.awaitsReapproval(transaction);
     }
 
     /** Whether it holds its locks and had not expired at the head block. The clock would also count an outage. */

@@ -93,8 +93,12 @@ final class TransactionIntake {
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
         Optional<FinalityCertificate> kept =
                 isOutsideBlocks ? store.pendingCertificate(txid) : store.certificate(txid);
+        boolean awaitsReapproval = source.isLocked() && store.awaitsReapproval(transaction);
         boolean isFinal =
-                source == PaymentSource.CERTIFICATE || kept.isPresent() || early.hasQuorum(txid);
+                source == PaymentSource.CERTIFICATE
+                        || kept.isPresent()
+                        || early.hasQuorum(txid)
+                        || awaitsReapproval;
         if (isFinal && !isOutsideBlocks && store.isInBlock(txid)) {
             early.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
@@ -107,6 +111,7 @@ final class TransactionIntake {
             dropOverruled(transaction, txid);
         }
         PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
+        pending.setAwaitsReapproval(awaitsReapproval);
         Optional<SubmissionOutcome.Refused> refusal =
                 admission.check(new MempoolAdmission.Candidate(pending, source, isFinal));
         if (refusal.isPresent()) {

@@ -232,6 +232,23 @@ class CarriedPaymentsTest extends ScriptedVoters {
         assertThat(approvedAfter()).containsExactly(child.txid());
     }
 
+    @Test
+    void aFinalPaymentOfTheBackupWaitsForItsQuorumWithoutExpiringAlsoAfterARestart() {
+        show(payment, 0);
+        world.standing = Standing.REWINDING;
+        restart();
+        commitRewindBlock();
+        become(Standing.CURRENT);
+
+        resendAfter(Duration.ofHours(1));
+        assertThat(mempool()).containsExactly(payment);
+
+        world.nextSlot = NOW.plus(Duration.ofDays(1));
+        restart();
+        assertThat(approvedAfter()).containsExactly(payment.txid());
+        assertThat(finalPayments()).isEmpty();
+    }
+
     private void assertNotOffered() {
         assertThat(finalPayments()).isEmpty();
         assertThat(node.contents().certificate(payment.txid())).isEmpty();

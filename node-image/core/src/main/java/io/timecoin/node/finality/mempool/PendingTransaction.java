@@ -41,6 +41,7 @@ public final class PendingTransaction {
     private boolean isConfirmed;
     private boolean isReturned;
     private boolean awaitsOnlyParents;
+    private boolean awaitsReapproval;
     private PendingState state = Waiting.NEW;
     private LocalApproval signingState = LocalApproval.NONE;
     private Instant validSince;
@@ -74,7 +75,7 @@ public final class PendingTransaction {
     }
 
     public Priority priority() {
-        if (isFinal() || awaitsOnlyParents) {
+        if (isFinal() || awaitsOnlyParents || awaitsReapproval) {
             return Priority.FINAL;
         }
         if (state instanceof Waiting) {
@@ -90,6 +91,15 @@ public final class PendingTransaction {
 
     public void setReturned(boolean returned) {
         isReturned = returned;
+    }
+
+    /** Whether it was final in the backup of a rewind. It is not called final, but it is neither evicted nor expires. */
+    public boolean awaitsReapproval() {
+        return awaitsReapproval;
+    }
+
+    public void setAwaitsReapproval(boolean awaits) {
+        awaitsReapproval = awaits;
     }
 
     /** Returns when it last became valid, or the arrival time if it never did. */
