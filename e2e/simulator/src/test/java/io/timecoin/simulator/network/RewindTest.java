@@ -18,6 +18,7 @@ import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
 import io.timecoin.node.wire.Message;
 import io.timecoin.simulator.actor.SurvivorGroup;
@@ -271,6 +272,102 @@ class RewindTest {
         awaitNewBranch(survivors);
         first.deliver(new NodeEvent.Submitted(0, rival));
         awaitInBlock(rival);
+    }
+
+    @Test
+    void aVoterKeepsTheStartThatOthersHaveVouchedForWhenOneOfThemIsGone() {
+        rewind(voters);
+        network.conditions().drop((_, _, message) -> message instanceof ConsensusMessage);
+        voters.subList(0, 2).forEach(network::start);
+        network.run(Duration.ofSeconds(5));
+        network.start(last);
+        network.run(Duration.ofSeconds(5));
+
+        first.crash();
+        last.crash();
+
+        assertThat(last.disk().load().rewind()).isEqualTo(first.disk().load().rewind());
+    }
+
+    @Test
+    void aLateVoterThatOnlyTwoOthersCanVouchForCompletesTheirQuorumWithoutAWarning() {
+        rewind(voters);
+        voters.subList(1, 4).forEach(network::start);
+        network.run(SOON);
+        last.crash();
+
+        network.start(first);
+        network.await(SOON, () -> branch(first).isRewound(), "it has the rewind block");
+        first.crash();
+        network.start(first);
+
+        awaitNewBranch(network.up());
+        assertThat(reports).noneMatch(NodeReport.RewindSkipped.class::isInstance);
+    }
+
+    @Test
+    void aLateVoterThatOnlyOneOtherVouchesForIsNotReadyAndSaysWhatToDo() {
+        rewind(voters);
+        voters.subList(1, 4).forEach(network::start);
+        network.run(SOON);
+        network.conditions()
+                .drop((from, to, message) ->
+                        to == first && from != last && message instanceof ChainStatus);
+
+        network.start(first);
+        network.run(SOON);
+
+        assertThat(first.status().readiness().ready()).isFalse();
+        assertThat(first.status().readiness().reason()).contains("without --rewind");
+    }
+
+    @Test
+    void theCertificateOfADroppedRewindBlockProvesNoHeight() {
+        VirtualDisk older = backup;
+        network.run(Duration.ofMinutes(2));
+        backup = first.disk().snapshot();
+        rewind(voters);
+        network.startAll();
+        awaitNewBranch(voters);
+        CertifiedBlock rehearsed = first.block(branch(first).height()).orElseThrow();
+        Message status =
+                new ChainStatus(
+                        rehearsed.height(),
+                        rehearsed.block().hash(),
+                        Optional.of(ConsensusWire.toWire(rehearsed.certificate())),
+                        Optional.empty(),
+                        Optional.of(new Branch(rehearsed.height(), Long.MAX_VALUE)),
+                        Optional.empty());
+        backup = older;
+        rewind(voters);
+        network.startAll();
+        network.await(
+                SOON,
+                () -> voters.stream().allMatch(voter -> branch(voter).isRewound()),
+                "they have the rewind block");
+
+        voters.subList(0, 3).forEach(voter -> send(last, voter, status));
+        network.run(Duration.ofMillis(50));
+
+        assertThat(first.height()).isLessThan(rehearsed.height());
+        assertThat(first.status().sync().target()).isLessThan(rehearsed.height());
+        awaitNewBranch(voters.subList(0, 3));
+    }
+
+    @Test
+    void aChainThatWasRewoundUnderClocksInTheFutureIsRewoundAgain() {
+        rewind(voters);
+        voters.forEach(voter -> voter.skewClock(Duration.ofDays(1)));
+        network.startAll();
+        network.await(SOON, () -> branch(first).isRewound(), "the first rewind block");
+        backup = first.disk().snapshot();
+        long future = branch(first).firstSet();
+        rewind(voters);
+        voters.forEach(voter -> voter.skewClock(Duration.ZERO));
+
+        network.startAll();
+
+        network.await(SOON, () -> branch(first).firstSet() > future, "the second rewind block");
     }
 
     @Test

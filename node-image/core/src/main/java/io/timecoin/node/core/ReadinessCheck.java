@@ -73,6 +73,7 @@ final class ReadinessCheck {
                 .or(() -> duplicateKey(now))
                 .or(() -> tooFewPeers(now))
                 .or(this::behind)
+                .or(this::leftBehind)
                 .or(() -> abstaining(now))
                 .map(reason -> new Readiness(false, reason))
                 .orElseGet(() ->
@@ -158,6 +159,13 @@ final class ReadinessCheck {
                         ? "has just started and is requesting the heights of its peers"
                         : "has not caught up with its peers: it has height %d of %d"
                                 .formatted(chain.height(), sync.target()));
+    }
+
+    private Optional<String> leftBehind() {
+        return sync.lacksRewindBlock()
+                ? Optional.of(
+                        "lacks a rewind block that another voter has. If that lasts, it is connected to too few voters: restore the backup again without --rewind")
+                : Optional.empty();
     }
 
     private Optional<String> abstaining(Instant now) {

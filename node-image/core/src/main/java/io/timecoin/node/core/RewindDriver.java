@@ -86,26 +86,30 @@ record RewindDriver(
         Optional<Long> set = BlockTerms.rewindOf(block);
         if (set.isPresent()) {
             step.add(new NodeReport.Rewound(block.height(), set.get()));
-            if (chain.isRewinding() && reported.isOfThisRewind(block, step.now())) {
-                chain.endRewind();
-            }
             announce();
         }
     }
 
-    /** Ends the rewind if the other voters have completed it, or continue without one. */
+    /**
+     * Ends the rewind if the other voters continue without one. Otherwise it adopts the start of a voter that began earlier and passes it on,
+     * so that a block which a quorum has prevoted stays acceptable to all, whatever a faulty voter says later.
+     */
     void recheck() {
-        if (!chain.isRewinding()
-                || !reported.continueWithoutRewind()
-                || driver.abstention().isLocked()) {
+        if (!chain.isRewinding()) {
             return;
         }
-        chain.endRewind();
-        driver.discardHeight();
-        if (chain.membership().branch().equals(chain.branchAtStart())) {
+        if (reported.continueWithoutRewind() && !driver.abstention().isLocked()) {
+            chain.endRewind();
+            driver.discardHeight();
             step.add(new NodeReport.RewindSkipped(chain.height()));
+            announce();
+            return;
         }
-        announce();
+        reported.earlierStart()
+                .ifPresent(since -> {
+                    chain.rewindBegan(since);
+                    announce();
+                });
     }
 
     /** Polls peers, because what a voter has said limits the sync. */

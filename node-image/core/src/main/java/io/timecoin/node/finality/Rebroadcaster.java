@@ -7,6 +7,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.finality.mempool.Orphans;
+import io.timecoin.node.finality.mempool.PendingState;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Cooldown;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -67,6 +69,9 @@ final class Rebroadcaster {
 
     /** The slot of the latest block. That of a chain that catches up is in the past, and makes nothing overdue. */
     private Instant slot = Instant.EPOCH;
+
+    /** The latest block would have taken a payment that was certified before this, if its leader had had the certificate. */
+    private Instant takenUntil = Instant.EPOCH;
 
     private final FinalityChain chain;
     private final Mempool mempool;
@@ -124,9 +129,23 @@ final class Rebroadcaster {
         return approved;
     }
 
-    /** Notes the slot of a committed block. */
+    /** Notes what a committed block has passed over. Call it while the mempool still has its payments. */
     void committed(Block block) {
         slot = Instant.ofEpochSecond(block.header().timestamp());
+        long bytes = 0;
+        Instant newest = Instant.EPOCH;
+        for (Optional<PendingTransaction> payment : mempool.paymentsOf(block)) {
+            bytes += payment.map(PendingTransaction::bytes).orElse(0L);
+            Instant since =
+                    payment.flatMap(taken -> taken.state().proof())
+                            .map(PendingState.Proof::since)
+                            .orElse(newest);
+            newest = since.isAfter(newest) ? since : newest;
+        }
+        // Payments that queue behind a full block are known to all, and showing them would only add
+        // load.
+        boolean hadRoom = bytes < chain.blockBytes() / 2;
+        takenUntil = hadRoom || slot.isBefore(newest) ? slot : newest;
     }
 
     /**
@@ -160,7 +179,7 @@ final class Rebroadcaster {
         return certified
                 .state()
                 .proof()
-                .filter(proof -> proof.since().plus(DUE_AFTER).isBefore(slot))
+                .filter(proof -> proof.since().plus(DUE_AFTER).isBefore(takenUntil))
                 .isPresent();
     }
 

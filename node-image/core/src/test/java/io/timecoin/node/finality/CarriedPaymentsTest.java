@@ -249,6 +249,48 @@ class CarriedPaymentsTest extends ScriptedVoters {
         assertThat(finalPayments()).isEmpty();
     }
 
+    @Test
+    void aFinalPaymentOfTheBackupWinsOverAReportedRivalAtTheNextChangeOfTheVoters() {
+        show(payment, 0);
+        world.standing = Standing.REWINDING;
+        restart();
+        commitRewindBlock();
+        become(Standing.CURRENT);
+        world.beginSet(5);
+        commit(Hash.ZERO);
+
+        world.report(1, 1, List.of()).forEach(this::take);
+        world.report(REPORTER, 1, List.of(rival)).forEach(this::take);
+        gossip(rival);
+
+        assertThat(approvedAfter(rival)).containsExactly(payment.txid());
+        assertThat(node.reportOf(1).getFirst().txids())
+                .containsExactlyInAnyOrder(payment.txid(), rival.txid());
+    }
+
+    @Test
+    void aNodeThatWronglyBelievedItsBranchDroppedHasItsFinalPaymentsAgain() {
+        show(payment, 0);
+        become(Standing.DROPPED);
+
+        become(Standing.CURRENT);
+
+        assertThat(includable()).containsExactly(payment);
+    }
+
+    @Test
+    void aPaymentWhoseBlockASnapshotHasSkippedIsNotFinalAgain() {
+        show(payment, 0);
+        repairAtHeightOne();
+        world.loseCoin();
+        commit(FinalityWorld.CHAIN);
+
+        become(Standing.CURRENT);
+
+        assertThat(finalPayments()).isEmpty();
+        assertThat(world.disk.certificatesBeforeRepair()).isEmpty();
+    }
+
     private void assertNotOffered() {
         assertThat(finalPayments()).isEmpty();
         assertThat(node.contents().certificate(payment.txid())).isEmpty();

@@ -2,6 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
@@ -53,6 +54,20 @@ class RebroadcasterTest {
 
         assertThat(shownNext()).containsExactly(world.payment());
         assertThat(shownNext()).as("before the next block").isEmpty();
+    }
+
+    @Test
+    void aFullBlockPassesOverOnlyWhatIsOlderThanItsOwnPayments() {
+        List<Transaction> payments = world.payments(3);
+        for (Transaction payment : payments) {
+            certify(payment);
+            now = now.plusSeconds(10);
+        }
+        world.blocksCarry(Bincode.size(payments.get(1)));
+
+        step(world.commit(now, payments.get(1)));
+
+        assertThat(shownNext()).containsExactly(payments.getFirst());
     }
 
     @Test

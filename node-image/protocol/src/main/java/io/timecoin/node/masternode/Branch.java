@@ -6,6 +6,8 @@ import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
  * The part of a chain since its latest rewind (recovery.md, Rewinds). Each branch has voter set numbers and a voting ID of its own, so
@@ -23,6 +25,22 @@ public record Branch(long height, long firstSet) {
     /** Returns what the proposals and votes for a rewind block sign in place of the chain ID. */
     public static Hash rewindVotingId(Hash chainId) {
         return derive(chainId, 0);
+    }
+
+    /**
+     * Returns the set number for a rewind at this time. If a wrong clock has put an earlier rewind into the future, the time is added to the
+     * current number, because set numbers only grow.
+     */
+    public static long firstSetAt(Instant time, long currentSet) {
+        long millis = time.toEpochMilli();
+        return millis > currentSet ? millis : currentSet + millis;
+    }
+
+    /** Returns the times for which {@link #firstSetAt} may have given this number. */
+    public static Stream<Instant> timesOf(long firstSet, long currentSet) {
+        return Stream.of(firstSet, firstSet - currentSet)
+                .map(Instant::ofEpochMilli)
+                .filter(time -> firstSetAt(time, currentSet) == firstSet);
     }
 
     /** Whether a rewind began this branch. */

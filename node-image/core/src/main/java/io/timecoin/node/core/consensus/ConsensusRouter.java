@@ -145,6 +145,10 @@ public final class ConsensusRouter {
             return Optional.empty();
         }
         boolean far = certificate.height() > chain.height() + 1;
+        if (far && certificate.height() == branch.height()) {
+            return Optional.of(
+                    "the certificate of a distant rewind block does not show which rewind it is of");
+        }
         return far && (chain.mayChangeMembers() || branch.isRewound())
                 ? faultOfWitnesses(certificate, branch)
                 : faultOf(certificate, branch);
@@ -156,19 +160,26 @@ public final class ConsensusRouter {
      */
     public Optional<String> faultOfBackfilled(CommitCertificate certificate) {
         Membership membership = chain.membership();
-        boolean areSetsKnown = membership.number() <= membership.earlier().size();
+        Branch branch = membership.branch();
+        boolean areSetsKnown =
+                certificate.height() >= branch.height()
+                        && membership.number() - branch.firstSet() <= membership.earlier().size();
         if (!areSetsKnown || (certificate.round() == RecoveryId.ROUND && membership.number() > 0)) {
             return Optional.empty();
         }
-        return faultOf(certificate, Branch.ORIGINAL)
+        return faultOf(certificate, branch)
                 .filter(_ ->
                         membership.earlier().stream()
-                                .noneMatch(voters -> isValidFor(voters, certificate)));
+                                .noneMatch(voters -> isValidFor(voters, certificate, branch)));
     }
 
-    private boolean isValidFor(MemberSet voters, CommitCertificate certificate) {
+    private boolean isValidFor(MemberSet voters, CommitCertificate certificate, Branch branch) {
         HeightContext context =
-                new HeightContext(chain.chainId(), certificate.height(), Hash.ZERO, voters);
+                new HeightContext(
+                        branch.votingId(chain.chainId(), certificate.height()),
+                        certificate.height(),
+                        Hash.ZERO,
+                        voters);
         return faultOf(new ConsensusVerifier(context, signatures).verify(certificate)).isEmpty();
     }
 

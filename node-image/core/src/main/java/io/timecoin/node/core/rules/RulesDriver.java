@@ -9,6 +9,7 @@ import io.timecoin.node.core.peers.MemberNotices;
 import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.rules.Motions;
@@ -90,7 +91,9 @@ public final class RulesDriver {
     public BlockTerms terms(int round) {
         if (chain.isRewinding()) {
             return new BlockTerms(
-                    chain.rules(), Optional.empty(), Optional.of(step.now().toEpochMilli()));
+                    chain.rules(),
+                    Optional.empty(),
+                    Optional.of(Branch.firstSetAt(step.now(), chain.membership().number())));
         }
         BlockTerms unchanged = new BlockTerms(chain.rules());
         if (round > 0) {

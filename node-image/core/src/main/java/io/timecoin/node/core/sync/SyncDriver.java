@@ -134,6 +134,11 @@ public final class SyncDriver {
         perform(sync.peerGone(peer));
     }
 
+    /** See {@link ReportedChains#isLeftBehind}. */
+    public boolean lacksRewindBlock() {
+        return reported.isLeftBehind();
+    }
+
     /** See {@link SyncSettings#mirror}. */
     public boolean isMirror() {
         return mirror;
@@ -261,14 +266,14 @@ public final class SyncDriver {
 
     /** Records that the peer has proved this height. */
     public void proved(ConnectionId peer, long height) {
-        perform(sync.proved(peer, reported.syncableHeight(peer, height)));
+        perform(sync.proved(peer, reported.syncableHeight(peer, height, step.now())));
     }
 
     /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */
     public void claimed(ConnectionId peer, long height) {
         if ((chain.mayChangeMembers() || reported.branchOf(peer).isRewound())
                 && height > chain.height() + 1) {
-            perform(sync.claimed(peer, reported.syncableHeight(peer, height)));
+            perform(sync.claimed(peer, reported.syncableHeight(peer, height, step.now())));
         }
     }
 

@@ -112,6 +112,11 @@ public final class LockedTransactions {
                 || store.certificate(txid).isPresent();
     }
 
+    /** See {@link BufferedStore#awaitsReapproval}. */
+    boolean awaitsReapproval(Hash txid) {
+        return find(txid).filter(store::awaitsReapproval).isPresent();
+    }
+
     /** Whether a final mempool transaction spends one of its inputs. */
     boolean hasFinalConflict(Transaction transaction) {
         return mempool.conflicts(transaction.txid(), transaction.spends()).stream()

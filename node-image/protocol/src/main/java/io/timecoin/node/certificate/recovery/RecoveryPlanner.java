@@ -155,7 +155,7 @@ final class RecoveryPlanner {
         List<Statement> intact = statements.stream().filter(Statement::intact).toList();
         long handover = intact.stream().mapToLong(Statement::handover).max().orElse(last.number());
         List<RecoveryPlan.Shortfall> shortfalls = new ArrayList<>();
-        for (long set = last.number(); set >= handover; set--) {
+        for (long set = last.number(); set >= Math.max(handover, last.branch().firstSet()); set--) {
             Optional<MemberSet> known = last.setOf(set);
             if (known.isEmpty()) {
                 shortfalls.add(new RecoveryPlan.Shortfall(set, 0, 0, 1));
