@@ -155,6 +155,11 @@ class RewindTest {
         awaitNewBranch(voters);
 
         network.await(SOON, () -> full.status().readiness().conflicts(), "it learns of the rewind");
+        voters.subList(1, 4).forEach(VirtualNode::crash);
+        network.run(SOON);
+        assertThat(full.status().readiness().conflicts())
+                .as("after it has lost its voters")
+                .isTrue();
         assertThat(full.core().finality().contents().pending()).isEmpty();
         assertThat(full.core().finality().contents().certificate(dropped.txid())).isEmpty();
     }
@@ -368,6 +373,21 @@ class RewindTest {
         network.startAll();
 
         network.await(SOON, () -> branch(first).firstSet() > future, "the second rewind block");
+    }
+
+    @Test
+    void aRewoundFullNodeDoesNotFollowOneVoterThatWasNotRewound() {
+        confirmAndProve(dropped);
+        VirtualNode full = network.add(network.keys().signer("full"));
+        full.exemptFromLiveness();
+        rewind(List.of(full, first, voters.get(1), voters.get(2)));
+        network.start(full);
+        network.run(SOON);
+        assertThat(full.height()).isEqualTo(backup.head().height());
+
+        network.startAll();
+
+        awaitNewBranch(List.of(full, first));
     }
 
     @Test

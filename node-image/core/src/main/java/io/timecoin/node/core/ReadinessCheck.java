@@ -164,7 +164,7 @@ final class ReadinessCheck {
     private Optional<String> leftBehind() {
         return sync.lacksRewindBlock()
                 ? Optional.of(
-                        "lacks a rewind block that another voter has. If that lasts, it is connected to too few voters: restore the backup again without --rewind")
+                        "lacks a rewind block that a peer has. If that lasts, it is connected to too few voters: restore the backup again without --rewind")
                 : Optional.empty();
     }
 

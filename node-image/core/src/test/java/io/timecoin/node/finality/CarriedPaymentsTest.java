@@ -260,12 +260,14 @@ class CarriedPaymentsTest extends ScriptedVoters {
         commit(Hash.ZERO);
 
         world.report(1, 1, List.of()).forEach(this::take);
-        world.report(REPORTER, 1, List.of(rival)).forEach(this::take);
+        Transaction child = world.paymentAfter(rival);
+        world.report(REPORTER, 1, List.of(rival, child)).forEach(this::take);
+        gossip(child);
         gossip(rival);
 
         assertThat(approvedAfter(rival)).containsExactly(payment.txid());
         assertThat(node.reportOf(1).getFirst().txids())
-                .containsExactlyInAnyOrder(payment.txid(), rival.txid());
+                .containsExactlyInAnyOrder(payment.txid(), rival.txid(), child.txid());
     }
 
     @Test
