@@ -200,7 +200,12 @@ public record Membership(
     public Membership afterQuiet(long blocks) {
         Membership reached = this;
         for (long i = 0; i < blocks && !reached.waiting.isEmpty(); i++) {
-            reached = reached.applyNextQueued();
+            Membership next = reached.applyNextQueued();
+            if (next.equals(reached)) {
+                // The queue is stuck, and the number of blocks may come from a forged height.
+                break;
+            }
+            reached = next;
         }
         return reached;
     }

@@ -6,6 +6,8 @@ import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,17 @@ public final class MembershipProof {
         this.members = Membership.genesis(genesis.memberSet());
     }
 
+    /**
+     * Returns a proof that begins at this height, for a caller that has the membership before it from another source, such as
+     * the commitment in a trusted block.
+     */
+    public MembershipProof startingAt(long height, Membership deciding) {
+        MembershipProof proof = new MembershipProof(genesis, signatures, recoveries);
+        proof.members = deciding;
+        proof.next = height;
+        return proof;
+    }
+
     /** Returns the membership after the last accepted block. */
     public Membership members() {
         return members;
@@ -63,23 +76,40 @@ public final class MembershipProof {
         return fault;
     }
 
-    private Optional<String> faultOfCertificate(CertifiedBlock block, Membership deciding) {
-        if (!block.certificate().block().equals(block.block().hash())) {
-            return Optional.of("its certificate is of another block");
+    /**
+     * Like {@link #take}, for the certificate of a pruned block, which is assumed to carry no change of the membership.
+     *
+     * @return the reason for rejecting the certificate, or empty if it was accepted
+     */
+    public Optional<String> takePruned(CommitCertificate certificate) {
+        if (certificate.height() < next) {
+            return Optional.of("its height is not above that of the previous block");
         }
+        Membership deciding = members.afterQuiet(certificate.height() - next);
+        Optional<String> fault = faultOfSigners(certificate, certificate.height(), deciding.set(), deciding.branch());
+        if (fault.isEmpty()) {
+            members = deciding.afterQuiet(1);
+            next = certificate.height() + 1;
+        }
+        return fault;
+    }
+
+    private Optional<String> faultOfCertificate(CertifiedBlock block, Membership deciding) {
+        return block.certificate().block().equals(block.block().hash())
+                ? faultOfSigners(block.certificate(), block.height(), deciding.set(), deciding.branch().after(block.block()))
+                : Optional.of("its certificate is of another block");
+    }
+
+    private Optional<String> faultOfSigners(
+            CommitCertificate certificate, long height, MemberSet voters, Branch branch) {
         if (recoveries.stream()
-                .anyMatch(id -> id.certifies(genesis.hash(), block.certificate(), signatures))) {
+                .anyMatch(id -> id.certifies(genesis.hash(), certificate, signatures))) {
             return Optional.empty();
         }
+        // Only the choice of a leader needs the parent's hash.
         HeightContext context =
-                new HeightContext(
-                        deciding.branch()
-                                .after(block.block())
-                                .votingId(genesis.hash(), block.height()),
-                        block.height(),
-                        block.block().header().previousHash(),
-                        deciding.set());
-        return switch (new ConsensusVerifier(context, signatures).verify(block.certificate())) {
+                new HeightContext(branch.votingId(genesis.hash(), height), height, Hash.ZERO, voters);
+        return switch (new ConsensusVerifier(context, signatures).verify(certificate)) {
             case Verification.Ok<Verified<CommitCertificate>> _ -> Optional.empty();
             case Verification.Refused<Verified<CommitCertificate>>(_, String sentence) ->
                     Optional.of(sentence);

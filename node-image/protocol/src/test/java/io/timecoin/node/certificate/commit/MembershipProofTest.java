@@ -25,8 +25,10 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.MembershipChange;
 import io.timecoin.node.masternode.MembershipRecord;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,47 @@ class MembershipProofTest {
         assertThat(proof.take(certified(FIRST, 0, 2))).contains("2 signatures, the quorum is 3");
         assertThat(proof.take(certified(FIRST, 0, 3))).isEmpty();
         assertThat(proof.take(certified(FIRST, 0, 3))).isPresent();
+    }
+
+    @Test
+    void theCertificateOfAPrunedBlockNeedsAQuorumAndIsTakenOnce() {
+        assertThat(proof.takePruned(certified(FIRST, 0, 2).certificate()))
+                .contains("2 signatures, the quorum is 3");
+        assertThat(proof.takePruned(certified(FIRST, 0, 3).certificate())).isEmpty();
+        assertThat(proof.takePruned(certified(FIRST, 0, 3).certificate())).isPresent();
+        assertThat(proof.take(certified(FIRST, 0, 3))).isPresent();
+    }
+
+    @Test
+    void aProofThatStartsLaterTakesOnlyTheBlocksOfItsOwnVotersFromThere() {
+        Membership three = Membership.genesis(new MemberSet(VOTERS.members().subList(0, 3)));
+        Block ofThree = BlockBuilder.next(GENESIS, ChainState.genesis(GENESIS), three.set());
+
+        assertThat(proof.startingAt(2, three).take(certified(ofThree, 0, 2))).isPresent();
+        assertThat(proof.startingAt(1, three).take(certified(FIRST, 0, 3))).isPresent();
+        assertThat(proof.startingAt(1, three).take(certified(ofThree, 0, 2))).isEmpty();
+    }
+
+    @Test
+    void prunedHeightsApplyOneQueuedChangeEachAndAForgedHeightCostsNoTime() {
+        List<MembershipChange> leaves =
+                VOTERS.keys().reversed().stream()
+                        .<MembershipChange>map(MembershipChange.Leave::new)
+                        .toList();
+        MembershipProof leaving =
+                proof.startingAt(1, new Membership(0, VOTERS, List.of(), leaves, new TreeMap<>()));
+        CommitCertificate first = certified(FIRST, 0, 3).certificate();
+
+        assertThat(leaving.takePruned(first)).isEmpty();
+
+        assertThat(leaving.members().set().size())
+                .as("the other departures are stuck")
+                .isEqualTo(Membership.LEAST);
+        assertThat(
+                        leaving.takePruned(
+                                new CommitCertificate(
+                                        Long.MAX_VALUE, 0, first.block(), first.utxo(), List.of())))
+                .isPresent();
     }
 
     @Test
