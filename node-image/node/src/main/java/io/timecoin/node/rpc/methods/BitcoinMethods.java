@@ -77,28 +77,27 @@ record BitcoinMethods(NodeQuery node) {
         if (pending.stream().anyMatch(one -> one.transaction().spends().contains(outpoint))) {
             return NullNode.instance;
         }
+        Optional<Utxo> confirmed = node.ledger().find(outpoint);
         Optional<Utxo> found =
-                node.ledger()
-                        .find(outpoint)
-                        .or(() ->
-                                pending.stream()
-                                        .flatMap(one -> Utxo.createdBy(one.transaction()).stream())
-                                        .filter(utxo -> utxo.outpoint().equals(outpoint))
-                                        .findFirst());
-        return found.isPresent() ? output(found.get()) : NullNode.instance;
+                confirmed.or(() ->
+                        pending.stream()
+                                .flatMap(one -> Utxo.createdBy(one.transaction()).stream())
+                                .filter(utxo -> utxo.outpoint().equals(outpoint))
+                                .findFirst());
+        return found.isPresent() ? output(found.get(), confirmed.isPresent()) : NullNode.instance;
     }
 
-    private JsonNode output(Utxo utxo) throws InterruptedException {
+    private JsonNode output(Utxo utxo, boolean isConfirmed) throws InterruptedException {
         NodeStatus.Chain chain = node.status().chain();
         Optional<TransactionLocation> made = node.ledger().location(utxo.outpoint().txid());
+        // A copy does not prove which pruned block made an output. The highest gives a lower bound.
+        long height = made.map(TransactionLocation::height).orElse(node.lowestBlock() - 1);
         ObjectNode json =
                 Json.object()
                         .put("bestblock", chain.headHash())
                         .put(
                                 "confirmations",
-                                made.map(location ->
-                                                Math.max(1, chain.height() - location.height() + 1))
-                                        .orElse(0L))
+                                isConfirmed ? Math.max(1, chain.height() - height + 1) : 0L)
                         .put("value", Amounts.decimal(utxo.value()));
         json.putObject("scriptPubKey")
                 .put("hex", utxo.scriptPubkey().toHex())

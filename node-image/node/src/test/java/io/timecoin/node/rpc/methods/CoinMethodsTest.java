@@ -4,7 +4,9 @@ import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.rpc.FakeMoney;
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
@@ -28,6 +30,15 @@ class CoinMethodsTest {
         JsonNode held = call("listunspent", "0,null,[],null,null,true").path(0);
         assertThat(held.path("spendable").asText()).isEqualTo("false");
         assertThat(held.path("spender").asText()).isEqualTo(Hash.ZERO.toHex());
+    }
+
+    @Test
+    void aCoinFromAnUnknownBlockIsStillConfirmed() throws Exception {
+        node.ledger().reward(1);
+        String txid = Sha256.hash(Bytes.utf8("0")).toHex();
+
+        assertThat(call("gettxout", "\"" + txid + "\"").path("confirmations").asLong())
+                .isPositive();
     }
 
     @Test
