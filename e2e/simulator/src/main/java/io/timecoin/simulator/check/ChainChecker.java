@@ -107,6 +107,7 @@ final class ChainChecker implements Checker {
         switch (effect) {
             case Write.Commit commit -> committed(node, commit);
             case Write.SaveBackfilled(CertifiedBlock block) -> checkBackfilled(node, block);
+            case Write.SaveLostChange(CertifiedBlock block) -> checkBackfilled(node, block);
             case Write.ReplaceCertificate(CommitCertificate certificate) -> check(certificate);
             case Write.Rebuild(long height) ->
                     throw new Violation(node + " rebuilds its UTXO set at height " + height);

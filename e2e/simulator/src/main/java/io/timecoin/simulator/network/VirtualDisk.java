@@ -32,9 +32,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract} holds it to the real store. */
 public final class VirtualDisk {
@@ -49,6 +51,9 @@ public final class VirtualDisk {
 
     /** Commit certificates outlive their blocks. */
     private final Map<Long, CommitCertificate> certificatesOfPruned = new HashMap<>();
+
+    /** The heights of the blocks that changed the membership. */
+    private final NavigableSet<Long> changeHeights = new TreeSet<>();
 
     /** For scenarios and checkers: unlike the node's own view, these survive pruning. */
     private final Set<Hash> transactions = new LinkedHashSet<>();
@@ -82,6 +87,7 @@ public final class VirtualDisk {
     private void startAtGenesis() {
         blocks.clear();
         certificatesOfPruned.clear();
+        changeHeights.clear();
         unspent.clear();
         transactions.clear();
         certified.clear();
@@ -94,16 +100,22 @@ public final class VirtualDisk {
         commit(CertifiedBlock.genesis(genesis), head, genesis.changes());
     }
 
-    /** Prunes the blocks below the height, except the genesis block and the head. */
+    /** Prunes the blocks below the height, except the genesis block, the head and those that changed the membership. */
     public void pruneBelow(long height) {
+        long from = lowest;
         lowest = Math.max(lowest, Math.min(height, height()));
-        Collection<CertifiedBlock> pruned = blocks.subMap(1L, lowest).values();
+        Collection<CertifiedBlock> pruned = blocks.subMap(from, lowest).values();
         pruned.forEach(block -> certificatesOfPruned.put(block.height(), block.certificate()));
         Hash first = genesis.block().transactions().getFirst().txid();
         payments.prune(
                 pruned.stream().map(CertifiedBlock::block).toList(),
                 txid -> txid.equals(first) || hasUnspentOutput(txid));
-        pruned.clear();
+        pruned.removeIf(block -> !changeHeights.contains(block.height()));
+    }
+
+    /** Deletes the membership changes below the lowest height, as releases before 1.5.0 did. */
+    public void loseChanges() {
+        blocks.subMap(1L, lowest).clear();
     }
 
     private boolean hasUnspentOutput(Hash txid) {
@@ -120,6 +132,7 @@ public final class VirtualDisk {
         clearBlocks();
         blocks.putAll(other.blocks);
         certificatesOfPruned.putAll(other.certificatesOfPruned);
+        changeHeights.addAll(other.changeHeights);
         unspent.clear();
         unspent.putAll(other.unspent);
         transactions.addAll(other.transactions);
@@ -127,9 +140,7 @@ public final class VirtualDisk {
         payments.addBackup(other.payments);
         payments.adopt(adopted);
         lowest = other.lowest;
-        rebuiltFor = other.rebuiltFor;
-        missedSlots = other.missedSlots;
-        absences = other.absences;
+
         membership = other.membership;
         head = other.head;
     }
@@ -139,6 +150,8 @@ public final class VirtualDisk {
         clearBlocks();
         CertifiedBlock base = other.blocks.lastEntry().getValue();
         store(base);
+        changeHeights.addAll(other.changeHeights);
+        changeHeights.forEach(height -> other.load().blocks().block(height).ifPresent(this::store));
         payments.index(base.block());
         unspent.clear();
         unspent.putAll(other.unspent);
@@ -171,6 +184,9 @@ public final class VirtualDisk {
         payments.clearLocks();
         restore(snapshot);
         payments.copyProgress(snapshot.payments);
+        rebuiltFor = snapshot.rebuiltFor;
+        missedSlots = snapshot.missedSlots;
+        absences = snapshot.absences;
         record = snapshot.record;
         recordBefore = snapshot.recordBefore;
         recovery = snapshot.recovery;
@@ -205,9 +221,11 @@ public final class VirtualDisk {
             }
             case Write.Commit(CertifiedBlock block, ChainState after, var changes, var changed) -> {
                 membership = changed.orElse(membership);
+                changed.ifPresent(_ -> changeHeights.add(block.height()));
                 commit(block, after, changes);
             }
             case Write.SaveBackfilled(CertifiedBlock block) -> backfill(block);
+            case Write.SaveLostChange(CertifiedBlock block) -> storeOld(block);
             case Write.Lock(Transaction transaction, long lockedAt) ->
                     payments.saveLocks(transaction, lockedAt);
             case Write.Contest(OutPoint outpoint, long lockedAt) ->
@@ -251,14 +269,20 @@ public final class VirtualDisk {
     /** Drops the block if pruning since its request would leave a gap. */
     private void backfill(CertifiedBlock block) {
         if (block.height() >= lowest - 1) {
-            store(
-                    new CertifiedBlock(
-                            block.block(),
-                            certificatesOfPruned.getOrDefault(
-                                    block.height(), block.certificate())));
+            storeOld(block);
             payments.index(block.block());
             lowest = block.height();
         }
+    }
+
+    private void storeOld(CertifiedBlock block) {
+        store(
+                new CertifiedBlock(
+                        block.block(),
+                        new StoredBlocks()
+                                .certificate(block.height())
+                                .filter(stored -> stored.block().equals(block.block().hash()))
+                                .orElse(block.certificate())));
     }
 
     private void store(CertifiedBlock block) {
@@ -343,6 +367,23 @@ public final class VirtualDisk {
         @Override
         public long lowest() {
             return lowest;
+        }
+
+        @Override
+        public Optional<CommitCertificate> certificate(long height) {
+            return block(height)
+                    .map(CertifiedBlock::certificate)
+                    .or(() -> Optional.ofNullable(certificatesOfPruned.get(height)));
+        }
+
+        @Override
+        public List<Long> membershipChanges(long above, int limit) {
+            return changeHeights.tailSet(above, false).stream().limit(limit).toList();
+        }
+
+        @Override
+        public List<Long> lostChanges() {
+            return changeHeights.stream().filter(height -> !blocks.containsKey(height)).toList();
         }
     }
 

@@ -28,6 +28,11 @@ class VirtualDiskContractTest extends StoreContract<VirtualDisk> {
     }
 
     @Override
+    protected void loseChanges(VirtualDisk disk) {
+        disk.loseChanges();
+    }
+
+    @Override
     protected void resync(VirtualDisk disk) {
         disk.clearBlocks();
     }

@@ -55,6 +55,9 @@ public abstract class StoreContract<S> {
 
     protected abstract void pruneBelow(S store, long height);
 
+    /** Deletes the membership changes among the pruned blocks, as releases before 1.5.0 did. */
+    protected abstract void loseChanges(S store);
+
     /** Runs {@code time-node resync}. */
     protected abstract void resync(S store);
 
@@ -124,17 +127,7 @@ public abstract class StoreContract<S> {
     @Test
     void aChangedMembershipStaysUntilTheNextChange() {
         S store = started();
-        Member other =
-                new Member(
-                        new PublicKey(Bytes.fromHex("22".repeat(PublicKey.LENGTH))),
-                        MasternodeTier.FREE,
-                        "TIME0other",
-                        "free-1");
-        Membership changed = Membership.genesis(new MemberSet(List.of(other)));
-        Write.Commit commit = writes.nextCommit(List.of());
-        writes.add(
-                new Write.Commit(
-                        commit.block(), commit.after(), commit.changes(), Optional.of(changed)));
+        Membership changed = commitChange();
         writes.commit(List.of());
 
         flush(store);
@@ -200,6 +193,44 @@ public abstract class StoreContract<S> {
         assertThat(running.finality().pending()).containsExactly(undecided);
         assertThat(running.finality().certificate(undecided.txid())).isPresent();
         assertThat(start(store).lowest()).isEqualTo(head);
+    }
+
+    @Test
+    void pruningKeepsTheBlocksThatChangedTheMembership() {
+        S store = create();
+        StoredChain running = start(store);
+        commitChange();
+        commitEmpty(store, 3);
+
+        pruneBelow(store, 3);
+        pruneBelow(store, 4);
+
+        assertThat(running.blocks().lowest()).isEqualTo(4);
+        assertThat(running.blocks().block(1)).contains(writes.model().block(1));
+        assertThat(running.blocks().block(2)).isEmpty();
+        assertThat(running.blocks().certificate(2)).contains(writes.model().block(2).certificate());
+        assertThat(running.blocks().membershipChanges(0, 10)).containsExactly(1L);
+        assertThat(running.blocks().lostChanges()).isEmpty();
+    }
+
+    @Test
+    void aLostChangeIsListedUntilItIsStoredAgainAndKeepsItsStoredCertificate() {
+        S store = started();
+        commitChange();
+        ChainState changed = writes.model().head();
+        commitEmpty(store, 2);
+        pruneBelow(store, 3);
+        loseChanges(store);
+        StoredChain running = start(store);
+        assertThat(running.blocks().lostChanges()).containsExactly(1L);
+
+        CertifiedBlock fetched =
+                new CertifiedBlock(writes.model().block(1).block(), writes.certificate(changed));
+        write(store, List.of(new Write.SaveLostChange(fetched)));
+
+        assertThat(running.blocks().lostChanges()).isEmpty();
+        assertThat(running.blocks().block(1)).contains(writes.model().block(1));
+        assertThat(running.blocks().lowest()).isEqualTo(3);
     }
 
     @Test
@@ -273,7 +304,7 @@ public abstract class StoreContract<S> {
     }
 
     @Test
-    void aRestoreTakesTheBackupWithoutItsVotesAndAddsTheOwnSigningState() {
+    void aRestoreTakesWhatTheBackupProvesAndAddsTheOwnSigningState() {
         S source = started();
         S store = started();
         List<Write> copied = writeEverything(source, writes);
@@ -283,9 +314,7 @@ public abstract class StoreContract<S> {
         restore(store, source);
 
         StoreModel expected = new StoreModel(GENESIS);
-        copied.stream()
-                .filter(write -> write instanceof Write.Lock || !isSigningState(write))
-                .forEach(expected::apply);
+        copied.stream().filter(StoreContract::isProvable).forEach(expected::apply);
         own.stream().filter(StoreContract::isSigningState).forEach(expected::apply);
         expected.apply(new Write.Adopted(Math.min(adopted(own), adopted(copied))));
         StoredChain found = start(store);
@@ -547,12 +576,28 @@ public abstract class StoreContract<S> {
         assertThat(start(store).finality().abstainsThrough()).isEqualTo(6);
     }
 
+    /** Adds a block with another membership to the batch, and returns that membership. */
+    private Membership commitChange() {
+        Member other =
+                new Member(
+                        new PublicKey(Bytes.fromHex("22".repeat(PublicKey.LENGTH))),
+                        MasternodeTier.FREE,
+                        "TIME0other",
+                        "free-1");
+        Membership changed = Membership.genesis(new MemberSet(List.of(other)));
+        Write.Commit commit = writes.nextCommit(List.of());
+        writes.add(
+                new Write.Commit(
+                        commit.block(), commit.after(), commit.changes(), Optional.of(changed)));
+        return changed;
+    }
+
     /** Writes a block, an undecided payment with its lock, certificate and report, and all values. */
     private List<Write> writeEverything(S store, StoreWrites generated) {
         generated.commit(List.of(generated.payment()));
         Transaction undecided = generated.payment();
         generated.lock(undecided);
-        generated.certify(undecided);
+        generated.certify(undecided, 0);
         generated.report(undecided);
         generated.values().forEach(generated::add);
         List<Write> batch = generated.takeBatch();
@@ -585,6 +630,15 @@ public abstract class StoreContract<S> {
                 .map(write -> ((Write.Adopted) write).set())
                 .toList()
                 .getLast();
+    }
+
+    /** Nothing proves counters, absences or evidence. */
+    private static boolean isProvable(Write write) {
+        return write instanceof Write.Commit
+                || write instanceof Write.ReplaceCertificate
+                || write instanceof Write.Lock
+                || write instanceof Write.SaveCertificate
+                || write instanceof Write.SaveReported;
     }
 
     private static boolean isSigningState(Write write) {

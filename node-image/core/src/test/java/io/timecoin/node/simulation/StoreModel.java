@@ -116,7 +116,7 @@ final class StoreModel {
                 absences.replaceAll((_, absence) -> Duration.ofSeconds(absence.toSeconds()));
             }
             // The core never reads evidence, and a backfill restores what the model has not pruned.
-            case Write.SaveEvidence _, Write.SaveBackfilled _ -> {}
+            case Write.SaveEvidence _, Write.SaveBackfilled _, Write.SaveLostChange _ -> {}
         }
     }
 

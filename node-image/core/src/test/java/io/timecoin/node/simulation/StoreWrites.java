@@ -6,14 +6,17 @@ import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.TxInput;
@@ -36,6 +39,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,11 +48,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Generates writes that a core could return, and applies them to its {@link StoreModel}. No signature is valid. */
+/** Generates writes that a core could return, and applies them to its {@link StoreModel}. Payments are valid but for their signatures, and no signature is valid. */
 final class StoreWrites {
     static final PublicKey KEY = new PublicKey(Bytes.fromHex("11".repeat(PublicKey.LENGTH)));
 
-    private static final String OWNER = "TIME0owner";
+    private static final String OWNER = Address.of(KEY, NetworkType.TESTNET).toString();
+
+    /** Enough for the fees of any chain of payments here. */
+    private static final long COIN = 10_000 * Fees.MINIMUM;
 
     /** More coins than one batch spends. */
     private static final int COINS = 100;
@@ -63,11 +70,12 @@ final class StoreWrites {
                     2,
                     1_764_547_200,
                     List.of(new Member(KEY, MasternodeTier.FREE, OWNER, "free-0")),
-                    Collections.nCopies(COINS, new Genesis.Allocation(OWNER, 1)));
+                    Collections.nCopies(COINS, new Genesis.Allocation(OWNER, COIN)));
 
     private final StoreModel model = new StoreModel(GENESIS);
     private final Random random;
     private final Deque<OutPoint> coins = new ArrayDeque<>();
+    private final Map<OutPoint, Long> values = new HashMap<>();
     private final List<Write> batch = new ArrayList<>();
 
     /** The payments that no block has decided, parents first. */
@@ -75,7 +83,10 @@ final class StoreWrites {
 
     StoreWrites(long seed) {
         random = new Random(seed);
-        GENESIS.changes().forEach(change -> coins.add(change.utxo().outpoint()));
+        GENESIS.changes().stream()
+                .map(UtxoChange::utxo)
+                .filter(output -> output.value() > 0)
+                .forEach(output -> coins.add(output.outpoint()));
     }
 
     StoreModel model() {
@@ -140,13 +151,18 @@ final class StoreWrites {
     }
 
     Transaction spending(List<OutPoint> inputs) {
+        Bytes script = new SpendProof(KEY, signature()).toScriptSig();
         Transaction payment =
                 new Transaction(
                         1,
-                        inputs.stream().map(input -> new TxInput(input, Bytes.EMPTY, 0)).toList(),
-                        Collections.nCopies(inputs.size(), new TxOutput(1, Bytes.utf8(OWNER))),
+                        inputs.stream().map(input -> new TxInput(input, script, 0)).toList(),
+                        inputs.stream()
+                                .map(input -> values.getOrDefault(input, COIN) - Fees.MINIMUM)
+                                .map(value -> new TxOutput(value, Bytes.utf8(OWNER)))
+                                .toList(),
                         0,
                         random.nextLong(Long.MAX_VALUE));
+        Utxo.createdBy(payment).forEach(output -> values.put(output.outpoint(), output.value()));
         open.add(payment);
         return payment;
     }
@@ -156,7 +172,10 @@ final class StoreWrites {
     }
 
     void certify(Transaction payment) {
-        long set = number();
+        certify(payment, number());
+    }
+
+    void certify(Transaction payment, long set) {
         ApprovalBatch approved = new ApprovalBatch(set, List.of(payment.txid()), KEY, signature());
         add(
                 new Write.SaveCertificate(

@@ -27,6 +27,7 @@ final class BackfillIndexer {
     private final TransactionIndex index;
     private final RowWriter writes;
     private final LedgerStore ledger;
+    private final long completeAbove;
 
     /** The rows that this batch adds, which cannot be read back yet. */
     private final Map<OutPoint, Spender> spenders = new HashMap<>();
@@ -36,7 +37,10 @@ final class BackfillIndexer {
     /** A spending transaction. Only an index that stores the txid asks for it. */
     private record Spender(TransactionLocation location, Supplier<Hash> txid) {}
 
-    BackfillIndexer(TransactionIndex index, RowWriter writes, LedgerStore ledger) {
+    /** Creates an indexer that leaves the undo data above the height {@code completeAbove} as it is. */
+    BackfillIndexer(
+            TransactionIndex index, RowWriter writes, LedgerStore ledger, long completeAbove) {
+        this.completeAbove = completeAbove;
         this.index = index;
         this.writes = writes;
         this.ledger = ledger;
@@ -76,6 +80,7 @@ final class BackfillIndexer {
 
     private void putSpending(Utxo created) {
         spender(created.outpoint())
+                .filter(spender -> spender.location().height() <= completeAbove)
                 .ifPresent(spender -> {
                     index.putHistory(
                             writes, created.scriptPubkey(), spender.location(), spender.txid());

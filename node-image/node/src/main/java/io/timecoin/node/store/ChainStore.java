@@ -16,6 +16,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipCodec;
+import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
@@ -220,7 +221,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .orElseThrow(() -> rows.corrupt("certificate " + height + " is missing"));
     }
 
-    /** Returns a block's commit certificate, even if the block was pruned. */
+    @Override
     public Optional<CommitCertificate> certificate(long height) {
         return rows.get(
                 Column.CERTIFICATES,
@@ -253,14 +254,24 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Returns the heights of the blocks that changed the membership, in ascending order.
-     *
-     * @param above the exclusive lower bound
-     */
+    @Override
     public List<Long> membershipChanges(long above, int limit) {
         return rows.scan(Column.CHANGES, Bytes.EMPTY, StoreCodec.key(above + 1), limit).stream()
                 .map(row -> StoreCodec.toHeight(row.key()))
+                .toList();
+    }
+
+    @Override
+    public List<Long> lostChanges() {
+        return rows
+                .keys(
+                        Column.CHANGES,
+                        StoreCodec.key(1),
+                        StoreCodec.key(lowest()),
+                        Integer.MAX_VALUE)
+                .stream()
+                .filter(key -> rows.keys(Column.BLOCKS, key, LedgerCodec.after(key), 1).isEmpty())
+                .map(StoreCodec::toHeight)
                 .toList();
     }
 
@@ -340,8 +351,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .orElse(Map.of());
     }
 
-    /** Returns the lowest height above genesis with any stored data; above 1 after a snapshot restore. */
-    long baseHeight() {
+    /** Returns the lowest height above genesis from which all certificates are stored; above 1 after a snapshot restore. */
+    public long baseHeight() {
         return number(MetaKeys.BASE_HEIGHT, "the lowest height").orElse(1L);
     }
 
@@ -383,11 +394,6 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return new ConsistencyCheck(directory, this).checkAll();
     }
 
-    /** Checks that the masternodes have certified this store's chain. */
-    public void verifyCertified(ChainVerifier verifier) {
-        head().ifPresent(state -> verifier.check(directory, this, checkedBlock(state.height())));
-    }
-
     /** Returns the height of the head; 0 if there is none. */
     public long height() {
         return head().map(ChainState::height).orElse(0L);
@@ -397,7 +403,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead);
     }
 
-    private Optional<Membership> membership() {
+    /** Returns the membership after the head; empty while it is that of the genesis. */
+    public Optional<Membership> membership() {
         return rows.get(
                 Column.META, MetaKeys.MEMBERSHIP, () -> "the masternodes", MembershipCodec::read);
     }
@@ -417,7 +424,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /** Returns a block that must exist, after checking that its certificate matches it. */
-    CertifiedBlock checkedBlock(long height) {
+    public CertifiedBlock checkedBlock(long height) {
         CertifiedBlock block = existingBlock(height);
         CommitCertificate certificate = block.certificate();
         if (block.height() != height

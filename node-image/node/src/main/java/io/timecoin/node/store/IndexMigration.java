@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  * only the rows that {@link Pruner} keeps. Finally it deletes the old index.
  */
 final class IndexMigration {
+    /** The format that it leads to. */
+    static final int FORMAT = 2;
+
     /** Key of the last height written in format 1; present until the migration ends. */
     private static final Bytes LAST = Bytes.utf8("migration-last");
 
@@ -55,7 +58,7 @@ final class IndexMigration {
                 @Override
                 public boolean isDue(StorageFormats.Trigger trigger) {
                     return trigger instanceof StorageFormats.Trigger.BlockStored(int rules)
-                            && rules >= RuleSet.THIRD.number();
+                            && isDueUnder(rules);
                 }
 
                 @Override
@@ -80,6 +83,11 @@ final class IndexMigration {
         this.store = store;
         this.ledger = store.ledger();
         this.index = new CompactIndex(rows);
+    }
+
+    /** Whether a store with a block of the rule set with this number has {@link #FORMAT}. */
+    static boolean isDueUnder(int rules) {
+        return rules >= RuleSet.THIRD.number();
     }
 
     static boolean isInProgress(RowReader rows) {

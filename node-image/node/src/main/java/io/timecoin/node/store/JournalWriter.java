@@ -11,7 +11,6 @@ import io.timecoin.node.store.codec.JournalCodec;
 import io.timecoin.node.store.codec.JournalEntry;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
-import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
@@ -190,16 +189,5 @@ public final class JournalWriter {
     /** Stores a certificate in its own row. */
     void putStandalone(FinalityCertificate certificate) {
         writes.put(Column.FINALITY, certificate.txid().bytes(), certificate.toBytes());
-    }
-
-    /** Evicts the whole journal of a database that nothing else is using. */
-    public static void empty(Database database) {
-        RowReader rows = database.rows();
-        Journal journal = Journal.read(rows);
-        CertificatePageTable pages = new CertificatePageTable(rows);
-        database.write(writes -> {
-            new JournalWriter(journal, pages, rows, writes, 0).evictAll();
-            writes.deleteRange(Column.JOURNAL, StoreCodec.key(0), StoreCodec.key(Long.MAX_VALUE));
-        });
     }
 }

@@ -15,7 +15,8 @@ import java.util.Set;
 
 /**
  * Deletes old blocks with their index rows, undo data and finality certificates. Besides commit certificates, only the
- * UTXO set grows: a transaction with an unspent output keeps its location, to compute confirmations.
+ * UTXO set grows: a transaction with an unspent output keeps its location, to compute confirmations. A block that
+ * changed the membership stays, without its other rows: a copy of the store proves its voters with it.
  */
 final class Pruner {
     /** A step ends with the block in which it reaches this many transactions, after about 20 ms. */
@@ -41,7 +42,9 @@ final class Pruner {
             long height = from;
             for (int transactions = 0; height < limit && transactions < STEP; height++) {
                 Block block = store.checkedBlock(height).block();
-                writes.delete(Column.BLOCKS, StoreCodec.key(height));
+                if (database.rows().get(Column.CHANGES, StoreCodec.key(height)).isEmpty()) {
+                    writes.delete(Column.BLOCKS, StoreCodec.key(height));
+                }
                 // Release 1.0.0 serves history from these rows; the migration drops them.
                 if (prunesIndex) {
                     deleteRows(writes, block);

@@ -12,10 +12,12 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.Checkpoint;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -26,10 +28,12 @@ import java.util.function.Function;
 public final class SnapshotVerifier {
     private final Path file;
     private final ChainVerifier verifier;
+    private final Progress progress;
     private final MembershipProof members;
     private final Map<Long, Hash> changes = new TreeMap<>();
 
-    public SnapshotVerifier(Path file, ChainVerifier verifier) {
+    public SnapshotVerifier(Path file, ChainVerifier verifier, Progress progress) {
+        this.progress = progress;
         this.file = file;
         this.verifier = verifier;
         this.members =
@@ -49,21 +53,30 @@ public final class SnapshotVerifier {
         }
     }
 
-    /** Reads and verifies everything before the outputs. */
-    public VerifiedHead read(SnapshotFile.In in) {
+    /**
+     * Reads and verifies everything before the outputs.
+     *
+     * @param keep receives each block below the head that changed the membership; it counts once this method has returned
+     */
+    public VerifiedHead read(SnapshotFile.In in, Consumer<CertifiedBlock> keep) {
         Hash chain = decode(in.readRecord(), Hash::new);
         if (!chain.equals(verifier.genesis().hash())) {
             throw StoreException.foreignSnapshot(
                     file, chain.toHex(), verifier.genesis().hash().toHex());
         }
         CertifiedBlock block = block(in.readRecord(), in.readRecord());
+        List<Long> changed = new ArrayList<>();
         for (Bytes image = in.readRecord(); image.length() > 0; image = in.readRecord()) {
             CertifiedBlock change = block(image, in.readRecord());
-            verifyBlock(change);
+            if (take(change)) {
+                changed.add(change.height());
+                keep.accept(change);
+            }
             changes.put(change.height(), change.block().hash());
         }
-        verifyBlock(block);
-        List<Long> changed = List.copyOf(changes.keySet());
+        if (take(block)) {
+            changed.add(block.height());
+        }
         checkHeaders(in, block.block().header());
         return new VerifiedHead(block, members.members(), changed);
     }
@@ -74,11 +87,14 @@ public final class SnapshotVerifier {
                 decode(certificate, StoreCodec::toCertificate));
     }
 
-    private void verifyBlock(CertifiedBlock block) {
+    /** Verifies a block, and returns whether it changes the membership. */
+    private boolean take(CertifiedBlock block) {
+        Membership before = members.members();
         members.take(block)
                 .ifPresent(fault -> {
                     throw unproven(block.height(), fault);
                 });
+        return !members.members().equals(before);
     }
 
     private void checkHeaders(SnapshotFile.In in, BlockHeader head) {
@@ -102,6 +118,7 @@ public final class SnapshotVerifier {
             }
             checkTrusted(header.height(), hash);
             above = header;
+            progress.report(Progress.HEADERS, 1 - (double) header.height() / head.height());
         }
         checkBottom(above);
     }

@@ -297,14 +297,6 @@ public final class StoreFiles {
         database.write(writes -> writes.put(Column.META, FINAL_VERSION, Bytes.utf8(version)));
     }
 
-    /** Assigns a copied database to another key, with that key's signing state. */
-    public static void assignKey(Database database, PublicKey key, SigningState kept) {
-        database.write(writes -> {
-            writes.put(Column.META, PUBLIC_KEY, key.bytes());
-            kept.putIntoBackup(database.rows(), writes);
-        });
-    }
-
     private static void checkIdentity(Path directory, Database database, StoreIdentity identity) {
         checkGenesis(directory, database, identity.genesis().hash());
         Bytes key = meta(directory, database, PUBLIC_KEY, identity.key().bytes().length());

@@ -77,6 +77,12 @@ class ChainStoreContractTest extends StoreContract<Path> {
     }
 
     @Override
+    protected void loseChanges(Path directory) {
+        stop(directory);
+        Housework.loseChanges(directory);
+    }
+
+    @Override
     protected boolean prunesIndex() {
         return StorageFormats.hasJournal(format);
     }
@@ -91,16 +97,16 @@ class ChainStoreContractTest extends StoreContract<Path> {
     protected void restore(Path directory, Path source) {
         stop(directory);
         Path backup = create();
-        Backup.create(source, backup, IDENTITY);
-        Backup.restore(backup, directory, IDENTITY, VERIFIER, false);
+        Backup.create(source, backup, VERIFIER, Progress.NONE);
+        Backup.restore(backup, directory, IDENTITY, VERIFIER, false, Progress.NONE);
     }
 
     @Override
     protected void importSnapshot(Path directory, Path source) {
         stop(directory);
         Path file = create();
-        Snapshot.export(source, file, GENESIS, OptionalLong.empty(), _ -> {});
-        Snapshot.restore(file, directory, IDENTITY, VERIFIER, false, _ -> {});
+        Snapshot.export(source, file, GENESIS, OptionalLong.empty(), Progress.NONE);
+        Snapshot.restore(file, directory, IDENTITY, VERIFIER, false, Progress.NONE);
     }
 
     @Override

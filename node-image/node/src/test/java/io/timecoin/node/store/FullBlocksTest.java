@@ -198,7 +198,9 @@ class FullBlocksTest {
             exportAndImportSnapshots(chain);
             serve(
                     chain,
-                    new Archive(Path.of("archive")).add(DATA, chain.identity(), Instant.EPOCH, 1));
+                    new Archive(Path.of("archive"))
+                            .add(DATA, chain.proof(), Instant.EPOCH, 1, Progress.NONE)
+                            .directory());
             try (ChainStore store = ChainStore.open(DATA, chain.identity())) {
                 Housework.migrate(store);
                 Housework.prune(store, store.height());
@@ -210,11 +212,20 @@ class FullBlocksTest {
         private static void exportAndImportSnapshots(TestChain chain) {
             Path newest = Path.of("newest");
             Snapshot.export(
-                    DATA, Path.of("oldest"), chain.genesis(), OptionalLong.of(FUNDED), _ -> {});
-            Snapshot.export(DATA, newest, chain.genesis(), OptionalLong.empty(), _ -> {});
-            Snapshot.verify(newest, chain.proof(), _ -> {});
+                    DATA,
+                    Path.of("oldest"),
+                    chain.genesis(),
+                    OptionalLong.of(FUNDED),
+                    Progress.NONE);
+            Snapshot.export(DATA, newest, chain.genesis(), OptionalLong.empty(), Progress.NONE);
+            Snapshot.verify(newest, chain.proof(), Progress.NONE);
             Snapshot.restore(
-                    newest, Path.of("imported"), chain.identity(), chain.proof(), false, _ -> {});
+                    newest,
+                    Path.of("imported"),
+                    chain.identity(),
+                    chain.proof(),
+                    false,
+                    Progress.NONE);
         }
 
         private static void serve(TestChain chain, Path backup) throws Exception {
@@ -223,7 +234,12 @@ class FullBlocksTest {
             Files.writeString(network.resolve("genesis.json"), chain.genesis().toJson());
             var setup = node.setup(Map.of());
             Backup.restore(
-                    backup, setup.config().dataDir(), setup.identity(), chain.proof(), false);
+                    backup,
+                    setup.config().dataDir(),
+                    setup.identity(),
+                    chain.proof(),
+                    false,
+                    Progress.NONE);
             node.start();
             System.out.println(
                     SERVING + node.access().uri() + " " + node.access().secret().orElseThrow());

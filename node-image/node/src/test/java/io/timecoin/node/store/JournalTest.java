@@ -294,7 +294,11 @@ class JournalTest {
         try (ChainStore other = journaled(1)) {
             Utxo coin = payments.coin();
             other.write(List.of(new Write.Lock(payments.spend(List.of(coin), 1), 1)));
-            Backup.create(directory.resolve("data"), directory.resolve("backup"), chain.identity());
+            Backup.create(
+                    directory.resolve("data"),
+                    directory.resolve("backup"),
+                    chain.proof(),
+                    Progress.NONE);
             try (ChainStore own = open("own")) {
                 Housework.beginMigration(own);
                 own.write(lock(List.of(payments.spend(List.of(coin), 1)), 2));
@@ -305,7 +309,8 @@ class JournalTest {
                     directory.resolve("own"),
                     chain.identity(),
                     chain.proof(),
-                    false);
+                    false,
+                    Progress.NONE);
 
             try (ChainStore own = open("own")) {
                 assertThat(own.ledger().lock(coin.outpoint()))

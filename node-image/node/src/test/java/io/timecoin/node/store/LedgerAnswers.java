@@ -17,17 +17,16 @@ import java.util.Set;
 public final class LedgerAnswers {
     private LedgerAnswers() {}
 
-    /** Covers all stored blocks up to this height. */
+    /** Covers all blocks that are not pruned, up to this height. */
     public static List<Object> of(ChainStore store, long head) {
         LedgerStore money = store.ledger();
         List<Object> answers = new ArrayList<>();
         Set<Bytes> scripts = new LinkedHashSet<>();
         for (long height = 0; height <= head; height++) {
-            boolean isKept = store.block(height).isPresent();
-            for (Transaction transaction :
-                    store.block(height)
-                            .map(block -> block.block().transactions())
-                            .orElse(List.of())) {
+            if (height > 0 && height < store.lowest()) {
+                continue;
+            }
+            for (Transaction transaction : store.existingBlock(height).block().transactions()) {
                 answers.add(money.location(transaction.txid()).orElseThrow());
                 answers.add(money.certificate(transaction.txid()));
                 transaction
@@ -36,7 +35,6 @@ public final class LedgerAnswers {
                 transaction.outputs().forEach(output -> scripts.add(output.scriptPubkey()));
             }
             money.spentBy(height).stream()
-                    .filter(_ -> isKept)
                     .map(Utxo::outpoint)
                     .min(Comparator.naturalOrder())
                     .ifPresent(spent -> answers.add(money.spent(spent)));

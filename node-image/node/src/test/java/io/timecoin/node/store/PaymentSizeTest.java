@@ -80,7 +80,8 @@ class PaymentSizeTest {
 
     /** Measures a backup, whose files are fully compacted. */
     private long bytes(String name) {
-        Backup.create(directory.resolve("data"), directory.resolve(name), chain.identity());
+        Backup.create(
+                directory.resolve("data"), directory.resolve(name), chain.proof(), Progress.NONE);
         return StoreSummary.read(directory.resolve(name)).fileBytes().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

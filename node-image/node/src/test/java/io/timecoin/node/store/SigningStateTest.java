@@ -67,13 +67,13 @@ class SigningStateTest {
     void fill() {
         try (ChainStore store = open()) {
             chain.write(store, 3, RECORD);
-            Backup.create(data(), folder.resolve("backup"), chain.identity());
+            Backup.create(data(), folder.resolve("backup"), chain.proof(), Progress.NONE);
             Snapshot.export(
                     data(),
                     folder.resolve("snapshot"),
                     chain.genesis(),
                     OptionalLong.empty(),
-                    _ -> {});
+                    Progress.NONE);
             chain.write(store, 5, RECORD);
             store.write(List.of(new Write.Lock(locked, 1)));
         }
@@ -217,7 +217,8 @@ class SigningStateTest {
                             data(),
                             chain.identity(),
                             chain.proof(),
-                            forgetVotes);
+                            forgetVotes,
+                            Progress.NONE);
             case IMPORT ->
                     Snapshot.restore(
                             folder.resolve("snapshot"),
@@ -225,7 +226,7 @@ class SigningStateTest {
                             chain.identity(),
                             chain.proof(),
                             forgetVotes,
-                            _ -> {});
+                            Progress.NONE);
         }
     }
 

@@ -66,7 +66,11 @@ class StoreSizeTest {
         }
         // A backup's files are fully compacted.
         Path copy = directory.resolve("copy");
-        Backup.create(data, copy, identity);
+        Backup.create(
+                data,
+                copy,
+                new ChainVerifier(genesis, (_, _, _) -> true, Optional.empty(), List.of()),
+                Progress.NONE);
 
         long bytes =
                 StoreSummary.read(copy).fileBytes().values().stream()

@@ -45,6 +45,9 @@ public sealed interface Write extends NodeEffect {
     /** Stores a backfilled block below the lowest stored one. Its certificate may already be stored. */
     record SaveBackfilled(CertifiedBlock block) implements Write {}
 
+    /** Stores a block that changed the membership, and that the store had lost. The lowest height stays as it is. */
+    record SaveLostChange(CertifiedBlock block) implements Write {}
+
     /** Replaces the certificate of a stored block with one that has more signatures. */
     record ReplaceCertificate(CommitCertificate certificate) implements Write {}
 

@@ -5,6 +5,8 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.runtime.ChainMirror;
 import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.store.backup.Archive;
+import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,14 +54,21 @@ public final class ArchiveCommand implements Callable<Integer> {
         StartupLog.configure(config.log());
         ChainMirror mirror = ChainMirror.open(config);
         long height = mirror.catchUp(STALL_TIMEOUT);
-        Path made =
+        Archive.Added made =
                 new Archive(directory)
                         .add(
                                 mirror.setup().config().dataDir(),
-                                mirror.setup().identity(),
+                                mirror.setup().copyProof(),
                                 Instant.now(),
-                                keep);
-        spec.commandLine().getOut().println(made + ": verified backup up to height " + height);
+                                keep,
+                                ProgressPrinter.of(spec));
+        // Nobody reads the output of a scheduled run that succeeds.
+        if (made.verdict() instanceof Verdict.Unproven unproven) {
+            throw StoreException.unprovenBackup(made.directory(), unproven.describe());
+        }
+        spec.commandLine()
+                .getOut()
+                .println(made.directory() + ": verified backup up to height " + height);
         return NodeExitCode.STOPPED;
     }
 }

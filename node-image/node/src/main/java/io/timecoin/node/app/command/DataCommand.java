@@ -4,16 +4,24 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
 import io.timecoin.node.app.runtime.SystemClock;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.StoreSummary;
+import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.backup.BackupMark;
+import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.Verdict;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.function.DoubleConsumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,9 +63,13 @@ public abstract class DataCommand implements Callable<Integer> {
         return NodeSetup.read(config);
     }
 
-    /** Returns a callback that prints the progress of a UTXO set scan to standard error. */
-    DoubleConsumer progress() {
-        return new UtxoScanProgress(spec.commandLine().getErr()::println, System::nanoTime);
+    Progress progress() {
+        return ProgressPrinter.of(spec);
+    }
+
+    /** Prints a line to standard error about a command that succeeds. */
+    void warn(String sentence) {
+        spec.commandLine().getErr().println("time-node: " + sentence);
     }
 
     /** Returns the end of the summary of a command that has replaced the store; empty if the key approves at once. */
@@ -75,7 +87,7 @@ public abstract class DataCommand implements Callable<Integer> {
     @Command(
             name = "backup",
             description = {
-                "Copy the chain to DIR and verify the copy. The node may keep running.",
+                "Copy the chain to DIR and verify the copy as a restore would. The node may keep running.",
                 "The backup contains neither the key nor the signing record, which would be stale when restored."
             },
             mixinStandardHelpOptions = true)
@@ -90,8 +102,18 @@ public abstract class DataCommand implements Callable<Integer> {
 
         @Override
         String execute(NodeSetup setup, Path directory) {
-            long blocks = Backup.create(directory, target, setup.identity());
-            return target + ": verified backup of " + blocks + " blocks";
+            return switch (Backup.create(directory, target, setup.copyProof(), progress())) {
+                case Verdict.Verified(long blocks) ->
+                        target + ": verified backup of " + blocks + " blocks";
+                case Verdict.NeedsTrustedBlock unproven ->
+                        target
+                                + ": backup of "
+                                + unproven.heights()
+                                + " blocks, "
+                                + unproven.describe();
+                case Verdict.Refused refused ->
+                        throw StoreException.unprovenBackup(target, refused.describe());
+            };
         }
     }
 
@@ -100,7 +122,7 @@ public abstract class DataCommand implements Callable<Integer> {
             name = "restore",
             description = {
                 "Replace a stopped node's data with the backup in DIR, which may come from any node.",
-                "Its newest block and UTXO set must be certified, and it must contain the trusted block if one is set.",
+                "Everything in it is verified, rebuilt or dropped. An unproven backup needs a trusted block.",
                 "Existing data is moved aside, and its signing record is kept."
             },
             mixinStandardHelpOptions = true)
@@ -123,6 +145,12 @@ public abstract class DataCommand implements Callable<Integer> {
                         "Continue the chain from the backup, losing later blocks. Use this only if all masternodes lost their data and all restore the same backup; otherwise the key may double-sign.")
         private boolean rewind;
 
+        @Option(
+                names = "--trust-voters",
+                description =
+                        "Accept the voters that an unproven backup names, as far as the trusted block does not prove them. Use this only if nobody else could have changed the backup.")
+        private boolean trustVoters;
+
         /** A node that joined by genesis hash lost the genesis with its data, so it is fetched first. */
         @Override
         NodeSetup setUp(NodeConfig config) throws Exception {
@@ -133,13 +161,11 @@ public abstract class DataCommand implements Callable<Integer> {
         @Override
         String execute(NodeSetup setup, Path directory) {
             Path source = Archive.findBackup(backup, setup.genesis().hash());
-            Optional<Path> aside =
-                    Backup.restore(
-                            source,
-                            directory,
-                            setup.identity(),
-                            setup.copyProof(),
-                            votes.areForgotten());
+            Backup.Restored restored = restore(source, setup, directory);
+            restored.accepted()
+                    .chain()
+                    .ifPresent(
+                            chain -> warnOfLimits(chain, restored.accepted().isUnproven(), setup));
             StringBuilder told = new StringBuilder(directory + ": restored");
             if (!source.equals(backup)) {
                 told.append(" from ").append(source);
@@ -151,21 +177,82 @@ public abstract class DataCommand implements Callable<Integer> {
                         .append(REWIND_ADVICE);
             }
             told.append(describeAbstention(directory));
-            aside.ifPresent(old -> told.append("; the old data is in ").append(old));
+            restored.aside().ifPresent(old -> told.append("; the old data is in ").append(old));
             return told.toString();
+        }
+
+        /** An archive's newest backup is never passed over, so its refusal names the alternative. */
+        private Backup.Restored restore(Path source, NodeSetup setup, Path directory) {
+            ChainVerifier verifier = setup.copyProof().withTrustedVoters(trustVoters);
+            try {
+                return Backup.restore(
+                        source,
+                        directory,
+                        setup.identity(),
+                        verifier,
+                        votes.areForgotten(),
+                        progress());
+            } catch (StoreException e) {
+                Optional<Path> proven =
+                        source.equals(backup) || !BackupMark.isUnproven(source)
+                                ? Optional.empty()
+                                : Archive.findProven(backup, setup.genesis().hash());
+                throw proven.map(older ->
+                                e.withAlternative(source, "The newest proven backup is " + older))
+                        .orElse(e);
+            }
+        }
+
+        private void warnOfLimits(VerifiedItem.Chain chain, boolean isUnproven, NodeSetup setup) {
+            if (isUnproven) {
+                warn(
+                        "the backup is unproven, and was verified from the trusted block: the heights below %d were dropped"
+                                .formatted(chain.lowest()));
+            }
+            if (chain.membership().number() > 0
+                    && chain.membership().earlier().isEmpty()
+                    && !rewind) {
+                warn(
+                        "it does not prove the previous voters, so a voter that has yet to take over their locks approves no payments until the voters change. If nobody else could have changed the backup, restore it with --trust-voters");
+            }
+            setup.config()
+                    .trusted()
+                    .filter(block -> block.height() < chain.lowest())
+                    .ifPresent(block ->
+                            warn(
+                                    "the backup has pruned the trusted block %d, which therefore does not rule out a chain that former voters have signed. To rule that out, trust a block from %d on"
+                                            .formatted(block.height(), chain.lowest())));
         }
     }
 
     /** {@code time-node verify}: checks the integrity of a stopped node's data. */
     @Command(
             name = "verify",
-            description = "Verify the checksums, hashes and block links of a stopped node's data.",
+            description =
+                    "Verify a stopped node's checksums, blocks, signatures, coins and pending payments.",
             mixinStandardHelpOptions = true)
     public static final class Verify extends DataCommand {
         @Override
         String execute(NodeSetup setup, Path directory) {
             try (ChainStore store = ChainStore.open(directory, setup.identity())) {
-                return directory + ": good; " + store.verify() + " blocks";
+                // The node checks its trusted block at each start, and needs no setting for a
+                // recovery that it has completed.
+                List<RecoveryId> recoveries =
+                        Stream.concat(
+                                        setup.recoveries().current().stream(),
+                                        store.ledger().recovery().completed().stream())
+                                .toList();
+                ChainVerifier verifier =
+                        setup.copyProof().withTrusted(Optional.empty()).withRecoveries(recoveries);
+                return switch (Backup.assess(directory, verifier, progress())) {
+                    case Verdict.Verified(long blocks) ->
+                            directory + ": good; " + blocks + " blocks";
+                    case Verdict.NeedsTrustedBlock unproven ->
+                            "%s: good; %d blocks. Its backups will be unproven: %s"
+                                    .formatted(directory, unproven.heights(), unproven.problem());
+                    case Verdict.Refused refused ->
+                            throw StoreException.corrupt(directory, refused.problem());
+                };
             }
         }
     }

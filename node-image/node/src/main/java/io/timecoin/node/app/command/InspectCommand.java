@@ -3,6 +3,7 @@ package io.timecoin.node.app.command;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.store.StoreSummary;
+import io.timecoin.node.store.backup.BackupMark;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,6 +34,9 @@ public final class InspectCommand implements Callable<Integer> {
         out.println("publicKey: " + summary.key());
         out.println("head: " + summary.head().map(InspectCommand::describe).orElse("none"));
         out.println("blocksFrom: " + summary.prunedBelow());
+        if (BackupMark.isVerified(directory) || BackupMark.isUnproven(directory)) {
+            out.println("backup: " + (BackupMark.isVerified(directory) ? "verified" : "unproven"));
+        }
         out.println(
                 "signed: "
                         + summary.consensusRecord().map(InspectCommand::describe).orElse("none"));

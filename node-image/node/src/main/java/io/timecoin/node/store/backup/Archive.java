@@ -1,12 +1,18 @@
 package io.timecoin.node.store.backup;
 
 import io.timecoin.api.file.Fsync;
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StoreFiles;
-import io.timecoin.node.store.StoreIdentity;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +20,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,7 +46,7 @@ public record Archive(Path directory) {
     /** Subdirectory for backups with blocks that a rewind dropped. A restore never selects one automatically. */
     private static final String DROPPED = "dropped";
 
-    /** File with the name of the backup that was added last. */
+    /** File with the name of the verified backup that was added last, which the operator uploads. */
     private static final String LATEST = "latest";
 
     /** File in each backup with the chain's genesis. */
@@ -47,39 +55,99 @@ public record Archive(Path directory) {
     /** File in each backup with 32 bytes for each height from 0: the block's hash, or zeros if it is unknown. */
     private static final String BLOCK_HASHES = "block-hashes";
 
+    /** A new backup in the archive. */
+    public record Added(Path directory, Verdict verdict) {}
+
     /**
-     * Backs up a data directory, then moves backups of a dropped branch aside and deletes the oldest ones.
+     * Backs up a data directory, then moves backups of a dropped branch aside and deletes the oldest ones. An unproven
+     * backup does not become {@link #LATEST}, moves no other aside, and never replaces the newest proven one.
      *
      * @param keep how many backups to retain, including the new one
-     * @return the directory of the new backup
      */
-    public Path add(Path data, StoreIdentity identity, Instant now, int keep) {
+    public Added add(Path data, ChainVerifier verifier, Instant now, int keep, Progress progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
-            Hash genesis = identity.genesis().hash();
+            Hash genesis = verifier.genesis().hash();
             List<ArchivedBackup> earlier = readable(directory, genesis);
             StoreFiles.deleteTree(directory.resolve(UNFINISHED));
-            Backup.create(data, directory.resolve(UNFINISHED), identity);
-            describe(directory.resolve(UNFINISHED), identity.genesis());
+            Verdict verdict = create(data, verifier, earlier, progress);
+            describe(directory.resolve(UNFINISHED), verifier.genesis());
             ArchivedBackup made =
                     ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
-            Path latest = directory.resolve(LATEST + ".new");
-            Fsync.rename(
-                    Files.writeString(latest, made.directory().getFileName() + "\n"),
-                    directory.resolve(LATEST));
-            int kept = 1;
-            for (ArchivedBackup backup : earlier) {
-                if (backup.conflictsWith(made)) {
-                    moveToDropped(backup);
-                } else if (kept < keep) {
-                    kept++;
-                } else {
-                    delete(backup);
-                }
+            switch (verdict) {
+                case Verdict.Verified _ -> retainAfterVerified(made, earlier, keep);
+                case Verdict.Unproven _ -> retainAfterUnproven(made, earlier, keep);
             }
-            pruneDropped(readable(directory.resolve(DROPPED), genesis), keep - kept + 1);
-            return made.directory();
+            return new Added(made.directory(), verdict);
         } catch (IOException e) {
             throw StoreException.ofFileError(directory, e);
+        }
+    }
+
+    /** Skips the signatures that the last verified backup has too. They would take hours of each run on an old chain. */
+    private Verdict create(
+            Path data, ChainVerifier verifier, List<ArchivedBackup> earlier, Progress progress) {
+        Path target = directory.resolve(UNFINISHED);
+        Optional<Path> verified =
+                earlier.stream()
+                        .map(ArchivedBackup::directory)
+                        .filter(BackupMark::isVerified)
+                        .findFirst();
+        if (verified.isEmpty()) {
+            return Backup.create(data, target, verifier, progress);
+        }
+        try (Database previous = StoreFiles.openForReading(verified.get())) {
+            return Backup.create(
+                    data, target, verifier, certificate -> has(previous, certificate), progress);
+        }
+    }
+
+    private static boolean has(Database backup, CommitCertificate certificate) {
+        try {
+            return backup.rows()
+                    .get(Column.CERTIFICATES, StoreCodec.key(certificate.height()))
+                    .equals(Optional.of(StoreCodec.ofCertificate(certificate)));
+        } catch (StoreException damaged) {
+            // A damaged backup must not block a new one, whose signatures are then verified.
+            LOG.debug("cannot compare with the previous backup: {}", damaged.getMessage());
+            return false;
+        }
+    }
+
+    private void retainAfterVerified(ArchivedBackup made, List<ArchivedBackup> earlier, int keep)
+            throws IOException {
+        Path latest = directory.resolve(LATEST + ".new");
+        Fsync.rename(
+                Files.writeString(latest, made.directory().getFileName() + "\n"),
+                directory.resolve(LATEST));
+        int kept = 1;
+        for (ArchivedBackup backup : earlier) {
+            if (backup.conflictsWith(made)) {
+                moveToDropped(backup);
+            } else if (kept < keep) {
+                kept++;
+            } else {
+                delete(backup);
+            }
+        }
+        pruneDropped(readable(directory.resolve(DROPPED), made.genesis()), keep - kept + 1);
+    }
+
+    /** Keeps proven backups in preference to unproven ones, and at least one of them. */
+    private void retainAfterUnproven(ArchivedBackup made, List<ArchivedBackup> earlier, int keep)
+            throws IOException {
+        List<ArchivedBackup> provenFirst =
+                earlier.stream()
+                        .filter(backup -> !backup.conflictsWith(made))
+                        .sorted(
+                                Comparator.comparing(
+                                        backup -> BackupMark.isUnproven(backup.directory())))
+                        .toList();
+        boolean hasProven =
+                !provenFirst.isEmpty()
+                        && !BackupMark.isUnproven(provenFirst.getFirst().directory());
+        int room = Math.max(keep - 1, hasProven ? 1 : 0);
+        for (ArchivedBackup backup : provenFirst.stream().skip(room).toList()) {
+            delete(backup);
         }
     }
 
@@ -152,15 +220,7 @@ public record Archive(Path directory) {
         if (StoreFiles.exists(directory)) {
             return directory;
         }
-        Stream<Path> archives =
-                Stream.concat(
-                        Stream.of(directory),
-                        entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
-        List<ArchivedBackup> backups =
-                newestFirst(
-                        archives.flatMap(archive -> timestampedEntries(archive).stream())
-                                .map(entry -> candidate(directory, entry)),
-                        genesis);
+        List<ArchivedBackup> backups = candidates(directory, genesis);
         if (backups.isEmpty()) {
             throw StoreException.noBackup(directory, genesis.toHex());
         }
@@ -174,6 +234,25 @@ public record Archive(Path directory) {
             }
         }
         return newest.directory();
+    }
+
+    /** Returns the newest backup that {@link #findBackup} considers and that is not marked as unproven. */
+    public static Optional<Path> findProven(Path directory, Hash genesis) {
+        return candidates(directory, genesis).stream()
+                .map(ArchivedBackup::directory)
+                .filter(backup -> !BackupMark.isUnproven(backup))
+                .findFirst();
+    }
+
+    private static List<ArchivedBackup> candidates(Path directory, Hash genesis) {
+        Stream<Path> archives =
+                Stream.concat(
+                        Stream.of(directory),
+                        entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
+        return newestFirst(
+                archives.flatMap(archive -> timestampedEntries(archive).stream())
+                        .map(entry -> candidate(directory, entry)),
+                genesis);
     }
 
     private static ArchivedBackup candidate(Path directory, Path entry) {

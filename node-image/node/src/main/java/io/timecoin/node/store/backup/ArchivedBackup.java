@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Optional;
 
 /** Describes a backup in an {@link Archive} by its genesis and its newest block. */
 record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
@@ -25,14 +26,25 @@ record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
     /** Reads a backup's genesis and head; throws {@link StoreException} if it is damaged. */
     static ArchivedBackup read(Path directory) {
         try (Database database = StoreFiles.openForReading(directory)) {
+            ChainStore store = ChainStore.wrap(directory, database);
             ChainState head =
-                    ChainStore.wrap(directory, database)
-                            .head()
+                    store.head()
                             .orElseThrow(
                                     () -> StoreException.corrupt(directory, "it has no block"));
-            return new ArchivedBackup(
-                    directory, StoreFiles.genesis(directory, database), head.height(), head.hash());
+            Hash genesis = StoreFiles.genesis(directory, database);
+            // Otherwise one wrong row would make a restore pass over this backup.
+            if (!hasBlock(store, 0, genesis) || !hasBlock(store, head.height(), head.hash())) {
+                throw StoreException.corrupt(
+                        directory, "its genesis or head differs from its blocks");
+            }
+            return new ArchivedBackup(directory, genesis, head.height(), head.hash());
+        } catch (IllegalArgumentException e) {
+            throw StoreException.corrupt(directory, "a row is malformed: " + e.getMessage(), e);
         }
+    }
+
+    private static boolean hasBlock(ChainStore store, long height, Hash hash) {
+        return store.certificate(height).map(CommitCertificate::block).equals(Optional.of(hash));
     }
 
     /** Writes the hash of every block, in order of height; zeros for a block whose certificate is not stored. */

@@ -1,13 +1,16 @@
 package io.timecoin.node.store.backup;
 
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.JournalWriter;
+import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.RestoredStore;
 import io.timecoin.node.store.SigningState;
 import io.timecoin.node.store.StorageFormats;
 import io.timecoin.node.store.StoreFiles;
@@ -17,9 +20,12 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.CopyVerifier;
+import io.timecoin.node.store.verify.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Creates and restores backups of a chain. A backup never contains the key's signing state, which would be stale after
@@ -30,55 +36,125 @@ public final class Backup {
     private Backup() {}
 
     /**
-     * Copies the store to another directory and verifies the copy. The node may be running.
+     * Copies the store to another directory, verifies the copy as a restore would, and marks it with the result. The node may
+     * be running.
      *
      * @param target a directory that holds no backup
-     * @return the number of heights in the copy
+     * @throws StoreException if the store is damaged; no backup is left then
      */
-    public static long create(Path directory, Path target, StoreIdentity identity) {
+    public static Verdict create(
+            Path directory, Path target, ChainVerifier verifier, Progress progress) {
+        return create(directory, target, verifier, _ -> false, progress);
+    }
+
+    /** Like the other {@code create}, but skips the signatures of the commit certificates that were verified before. */
+    static Verdict create(
+            Path directory,
+            Path target,
+            ChainVerifier verifier,
+            Predicate<CommitCertificate> wasVerified,
+            Progress progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(target);
-                Database source = StoreFiles.openForReading(directory)) {
+                Database source = open(directory, verifier.genesis())) {
             if (StoreFiles.exists(target)) {
                 throw StoreException.backupExists(target);
             }
-            StorageFormats.KNOWN.check(directory, source);
-            StoreFiles.checkGenesis(directory, source, identity.genesis().hash());
-            source.copyTo(StoreFiles.prepareStaging(target), Column.CONSENSUS);
-            long heights = verifyUnfinished(target);
+            Path unfinished = StoreFiles.prepareStaging(target);
+            source.copyTo(unfinished, Column.CONSENSUS, done -> progress.report("the copy", done));
+            Verdict verdict;
+            try (Database copy = Database.open(unfinished)) {
+                copy.verifyChecksums();
+                verdict = new CopyVerifier(directory, copy, wasVerified, progress).assess(verifier);
+            }
+            BackupMark.write(target, verdict);
             StoreFiles.promoteStaging(target);
-            return heights;
+            return verdict;
         }
     }
 
     /**
-     * Restores a backup into the data directory of a stopped node, which may have a different key. An existing store is
-     * moved aside, and its signing state is carried over.
+     * Finds out what a restore would do with a backup of this data directory.
      *
-     * @param verifier verifies that the backup is of the network's chain
-     * @param forgetVotes continue even if the signing state is unreadable
-     * @return the new location of the old store, if there was one
+     * @throws StoreException if the store is damaged
      */
-    public static Optional<Path> restore(
+    public static Verdict assess(Path directory, ChainVerifier verifier, Progress progress) {
+        try (Database source = open(directory, verifier.genesis())) {
+            source.verifyChecksums();
+            return new CopyVerifier(directory, source, _ -> false, progress).assess(verifier);
+        }
+    }
+
+    /**
+     * The result of {@link #restore}.
+     *
+     * @param aside the new location of the previous store, if there was one
+     */
+    public record Restored(CopyVerifier.Accepted accepted, Optional<Path> aside) {}
+
+    /**
+     * Restores a backup into the data directory of a stopped node, which may have a different key. The new store holds only
+     * what was verified. An existing store is moved aside, and its signing state is carried over.
+     *
+     * @param forgetVotes continue even if the signing state is unreadable
+     */
+    public static Restored restore(
             Path backup,
             Path directory,
             StoreIdentity identity,
             ChainVerifier verifier,
-            boolean forgetVotes) {
+            boolean forgetVotes,
+            Progress progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory);
-                Database source = StoreFiles.openForReading(backup)) {
-            StorageFormats.KNOWN.check(backup, source);
-            StoreFiles.checkGenesis(backup, source, identity.genesis().hash());
+                Database source = open(backup, identity.genesis())) {
             SigningState kept =
                     StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
-            Path unfinished = StoreFiles.prepareStaging(directory);
-            source.copyTo(unfinished, Column.CONSENSUS);
-            try (Database copy = Database.open(unfinished)) {
-                // Otherwise the locks in the copy's journal would hide this key's locks.
-                JournalWriter.empty(copy);
-                StoreFiles.assignKey(copy, identity.key(), kept);
+            CopyVerifier.Accepted accepted;
+            try {
+                accepted =
+                        new CopyVerifier(backup, source, _ -> false, progress)
+                                .verify(
+                                        verifier,
+                                        pass ->
+                                                stage(
+                                                        pass, directory, identity, verifier, kept,
+                                                        progress));
+            } catch (StoreException e) {
+                StoreFiles.removeStaging(directory);
+                throw e.reason() == StoreException.Reason.CORRUPT
+                        ? e.withRemedy(
+                                backup, "Copy the backup again from its source, or use another one")
+                        : e;
             }
-            verifyUnfinished(directory, verifier);
-            return StoreFiles.replaceWithStaging(directory);
+            return new Restored(accepted, StoreFiles.replaceWithStaging(directory));
+        }
+    }
+
+    private static CopyVerifier.Accepted stage(
+            CopyVerifier.Pass pass,
+            Path directory,
+            StoreIdentity identity,
+            ChainVerifier verifier,
+            SigningState kept,
+            Progress progress) {
+        try (Database database = Database.create(StoreFiles.prepareStaging(directory));
+                RestoredStore restored =
+                        new RestoredStore(
+                                directory, database, identity, verifier.paymentRules(), progress)) {
+            CopyVerifier.Accepted accepted = pass.run(restored);
+            restored.finish(kept);
+            return accepted;
+        }
+    }
+
+    private static Database open(Path directory, Genesis genesis) {
+        Database database = StoreFiles.openForReading(directory);
+        try {
+            StorageFormats.KNOWN.check(directory, database);
+            StoreFiles.checkGenesis(directory, database, genesis.hash());
+            return database;
+        } catch (StoreException e) {
+            database.close();
+            throw e;
         }
     }
 
@@ -102,19 +178,6 @@ public final class Backup {
                             new Write.Adopted(
                                     state.membership().map(Membership::number).orElse(0L))));
             return height;
-        }
-    }
-
-    private static void verifyUnfinished(Path directory, ChainVerifier verifier) {
-        verifyUnfinished(directory);
-        try (Database copy = Database.open(StoreFiles.stagingPath(directory))) {
-            ChainStore.wrap(directory, copy).verifyCertified(verifier);
-        }
-    }
-
-    private static long verifyUnfinished(Path directory) {
-        try (Database copy = Database.open(StoreFiles.stagingPath(directory))) {
-            return ChainStore.wrap(directory, copy).verify();
         }
     }
 }

@@ -44,11 +44,6 @@ final class HistoricalUtxoSet {
         this.maxDifferences = maxDifferences;
     }
 
-    /** Estimates the fraction of the UTXO set that precedes an output, since outputs are ordered by hash. */
-    static double fractionBefore(Utxo output) {
-        return Byte.toUnsignedInt(output.outpoint().txid().bytes().toArray()[0]) / 256.0;
-    }
-
     /** The next page; empty after the last one. */
     List<Utxo> next() {
         List<Utxo> page = List.of();

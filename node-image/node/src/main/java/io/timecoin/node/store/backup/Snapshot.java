@@ -14,6 +14,7 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.CommitWriter;
 import io.timecoin.node.store.ParallelAccumulator;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.SigningState;
 import io.timecoin.node.store.SnapshotVerifier;
 import io.timecoin.node.store.StorageFormats;
@@ -29,13 +30,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.DoubleConsumer;
 
 /**
  * Exports, verifies and restores snapshots: files with the UTXO set after one block and its proof. A node restored from
  * one follows the chain within seconds and backfills older blocks. The file is untrusted (consensus.md, Faults).
- *
- * <p>Each method's {@code progress} callback receives the fraction of outputs processed, from 0 to 1.
  */
 public final class Snapshot {
     /** Outputs per batch, a few hundred bytes each. */
@@ -59,11 +57,7 @@ public final class Snapshot {
      * @throws StoreException if the store lacks the necessary blocks, or its UTXO set differs from the certified one
      */
     public static Summary export(
-            Path directory,
-            Path file,
-            Genesis genesis,
-            OptionalLong height,
-            DoubleConsumer progress) {
+            Path directory, Path file, Genesis genesis, OptionalLong height, Progress progress) {
         try (Database source = StoreFiles.openForReading(directory)) {
             StorageFormats.KNOWN.check(directory, source);
             StoreFiles.checkGenesis(directory, source, genesis.hash());
@@ -86,9 +80,10 @@ public final class Snapshot {
      *
      * @throws StoreException if it is invalid, with the reason
      */
-    public static Summary verify(Path file, ChainVerifier verifier, DoubleConsumer progress) {
+    public static Summary verify(Path file, ChainVerifier verifier, Progress progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file)) {
-            SnapshotVerifier.VerifiedHead proven = new SnapshotVerifier(file, verifier).read(in);
+            SnapshotVerifier.VerifiedHead proven =
+                    new SnapshotVerifier(file, verifier, progress).read(in, _ -> {});
             Outputs outputs = new Outputs(file, _ -> {});
             outputs.read(in, proven.block().certificate().utxo(), progress);
             return outputs.summary(proven.block());
@@ -114,15 +109,14 @@ public final class Snapshot {
             StoreIdentity identity,
             ChainVerifier verifier,
             boolean forgetVotes,
-            DoubleConsumer progress) {
+            Progress progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file);
                 DirectoryLock _ = DirectoryLock.acquire(directory)) {
-            SnapshotVerifier.VerifiedHead proven = new SnapshotVerifier(file, verifier).read(in);
             SigningState signingState =
                     StoreFiles.signingStateToKeep(directory, identity.genesis(), forgetVotes);
             Summary summary;
             try {
-                summary = bulkLoad(in, file, directory, identity, proven, signingState, progress);
+                summary = bulkLoad(in, file, directory, identity, verifier, signingState, progress);
             } catch (StoreException e) {
                 StoreFiles.removeStaging(directory);
                 throw e;
@@ -136,10 +130,17 @@ public final class Snapshot {
             Path file,
             Path directory,
             StoreIdentity identity,
-            SnapshotVerifier.VerifiedHead proven,
+            ChainVerifier verifier,
             SigningState signingState,
-            DoubleConsumer progress) {
+            Progress progress) {
         try (Database database = Database.createForBulkLoad(StoreFiles.prepareStaging(directory))) {
+            SnapshotVerifier.VerifiedHead proven =
+                    new SnapshotVerifier(file, verifier, progress)
+                            .read(
+                                    in,
+                                    change ->
+                                            database.write(writes ->
+                                                    CommitWriter.putCertified(writes, change)));
             Outputs outputs =
                     new Outputs(
                             file,
@@ -173,12 +174,12 @@ public final class Snapshot {
             this.use = use;
         }
 
-        UtxoAccumulator read(SnapshotFile.In in, Hash certified, DoubleConsumer progress) {
+        UtxoAccumulator read(SnapshotFile.In in, Hash certified, Progress progress) {
             UtxoAccumulator sum = UtxoAccumulator.EMPTY;
             for (List<Utxo> page = page(in); !page.isEmpty(); page = page(in)) {
                 sum = sum.plus(ParallelAccumulator.of(page));
                 use.accept(page);
-                progress.accept(HistoricalUtxoSet.fractionBefore(page.getLast()));
+                progress.report(Progress.UTXO_SET, page.getLast().outpoint().txid());
             }
             if (in.readNumber(Long.MAX_VALUE) != count) {
                 throw StoreException.badSnapshot(file, "its output count is wrong");

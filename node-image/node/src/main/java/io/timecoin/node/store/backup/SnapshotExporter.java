@@ -8,13 +8,13 @@ import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ParallelAccumulator;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.DoubleConsumer;
 
 /** Writes the UTXO set after one block, with its proof, from a store that does not change meanwhile. */
 final class SnapshotExporter {
@@ -39,11 +39,11 @@ final class SnapshotExporter {
     }
 
     /** Writes the snapshot in verification order, and checks the UTXO set against the certificate. */
-    long writeTo(SnapshotFile.Out out, DoubleConsumer progress) throws IOException {
+    long writeTo(SnapshotFile.Out out, Progress progress) throws IOException {
         out.writeRecord(genesis.hash().bytes());
         write(out, head);
         writeChanges(out);
-        writeHeaders(out);
+        writeHeaders(out, progress);
         return writeOutputs(out, progress);
     }
 
@@ -61,7 +61,7 @@ final class SnapshotExporter {
                 throw StoreException.noSuchHeight(
                         directory,
                         head.height(),
-                        "the membership of this network can change, and the blocks below %d that prove it are missing"
+                        "the membership of this network can change, and the headers below %d, which link those changes to the chain, are pruned"
                                 .formatted(store.lowest()));
             }
             for (long height : store.membershipChanges(0, Integer.MAX_VALUE)) {
@@ -74,14 +74,15 @@ final class SnapshotExporter {
     }
 
     /** Writes the headers from the one below the head down to the lowest stored block. */
-    private void writeHeaders(SnapshotFile.Out out) throws IOException {
+    private void writeHeaders(SnapshotFile.Out out, Progress progress) throws IOException {
         for (long height = head.height() - 1; height >= store.lowest(); height--) {
             out.writeRecord(Bincode.encode(store.existingBlock(height).block().header()));
+            progress.report(Progress.HEADERS, 1 - (double) height / head.height());
         }
         out.end();
     }
 
-    private long writeOutputs(SnapshotFile.Out out, DoubleConsumer progress) throws IOException {
+    private long writeOutputs(SnapshotFile.Out out, Progress progress) throws IOException {
         long count = 0;
         UtxoAccumulator sum = UtxoAccumulator.EMPTY;
         for (List<Utxo> page = outputs.next(); !page.isEmpty(); page = outputs.next()) {
@@ -90,7 +91,7 @@ final class SnapshotExporter {
                 out.writeRecord(Bincode.encode(output));
                 count++;
             }
-            progress.accept(HistoricalUtxoSet.fractionBefore(page.getLast()));
+            progress.report(Progress.UTXO_SET, page.getLast().outpoint().txid());
         }
         out.end();
         out.writeNumber(count);

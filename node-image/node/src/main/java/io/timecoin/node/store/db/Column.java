@@ -6,7 +6,10 @@ import io.timecoin.node.store.table.ReportedPaymentTable;
 import io.timecoin.node.store.table.RowNumbers;
 import java.util.List;
 
-/** Lists the store's RocksDB column families. Their names are stored on disk and never change meaning. */
+/**
+ * Lists the store's RocksDB column families. Their names are stored on disk and never change meaning. A restore drops a
+ * column unless it is verified or rebuilt; backup-reference.md must say which.
+ */
 public enum Column {
     /** Format, genesis, key and head. RocksDB always creates a family with this name. */
     META("default"),
@@ -59,7 +62,8 @@ public enum Column {
         this.familyName = familyName;
     }
 
-    String familyName() {
+    /** Returns the name on disk, which {@code time-node inspect} shows. */
+    public String familyName() {
         return familyName;
     }
 

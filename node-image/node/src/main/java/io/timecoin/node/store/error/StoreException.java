@@ -27,6 +27,8 @@ public final class StoreException extends RuntimeException {
         WRONG_KEY,
         /** The operator does not trust the chain, or the masternodes have not certified it. */
         NOT_TRUSTED,
+        /** A pruned copy does not prove its voters from the genesis, so it needs a trusted block. */
+        UNPROVEN,
         /** A newer node version has migrated the format. */
         NEWER_FORMAT,
         /** The format is older than any that this version supports. */
@@ -42,14 +44,33 @@ public final class StoreException extends RuntimeException {
     }
 
     private final Reason reason;
+    private final String problem;
+    private final String remedy;
 
     private StoreException(Reason reason, Path directory, String problem, String remedy) {
         super("data in " + directory + ": " + problem + ". " + remedy);
         this.reason = reason;
+        this.problem = problem;
+        this.remedy = remedy;
     }
 
     public Reason reason() {
         return reason;
+    }
+
+    /** Returns what is wrong, without the directory and the remedy. */
+    public String problem() {
+        return problem;
+    }
+
+    /** Returns the same error with one more sentence of advice. */
+    public StoreException withAlternative(Path directory, String advice) {
+        return withRemedy(directory, remedy + ". " + advice);
+    }
+
+    /** Returns the same problem with the remedy that fits the caller's command. */
+    public StoreException withRemedy(Path directory, String remedy) {
+        return new StoreException(reason, directory, problem, remedy).withCause(this);
     }
 
     /** Translates a RocksDB error into a problem and a remedy for the operator. */
@@ -163,6 +184,47 @@ public final class StoreException extends RuntimeException {
                 directory,
                 "the masternodes have not certified its block " + height + " (" + why + ")",
                 "Use a backup from another node");
+    }
+
+    /** Reports a payment or a finality certificate that no honest node would have stored. */
+    public static StoreException forged(Path directory, String what, String why) {
+        return new StoreException(
+                Reason.NOT_TRUSTED,
+                directory,
+                what + " is invalid (" + why + ")",
+                "Use a backup from another node");
+    }
+
+    /** Reports that the pruned part of a copy does not lead to its voters, and which trusted blocks would do instead. */
+    public static StoreException unprovenVoters(Path directory, String why, long from, long head) {
+        return new StoreException(
+                Reason.UNPROVEN,
+                directory,
+                "it does not prove its voters (" + why + ")",
+                from > head
+                        ? "Its last block changed the masternodes, so no trusted block can prove them: use a later backup"
+                        : "Use a backup from another node, or set sync.trustedHeight to a height from %d to %d and sync.trustedHash to that block's hash from a source that you trust"
+                                .formatted(from, head));
+    }
+
+    /** Refuses an unproven copy whose trusted block does not commit to the membership. */
+    public static StoreException votersNotCommitted(Path directory, long trusted) {
+        return new StoreException(
+                Reason.NOT_TRUSTED,
+                directory,
+                "it does not prove its voters, and the trusted block "
+                        + trusted
+                        + " does not name them, because it precedes rule set 3",
+                "Trust a block of rule set 3. If the backup has none and nobody else could have changed it, add --trust-voters");
+    }
+
+    /** Reports a backup that was written, but that a restore with the same settings would refuse. */
+    public static StoreException unprovenBackup(Path backup, String description) {
+        return new StoreException(
+                Reason.UNPROVEN,
+                backup,
+                "the backup was written, but is " + description,
+                "Keep your earlier backups, and see \"Unproven backups\" in docs/backup-reference.md");
     }
 
     /** Reports a format that is too new, with the last finalized version if the store records one. */

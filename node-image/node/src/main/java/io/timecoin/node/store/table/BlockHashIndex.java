@@ -1,6 +1,6 @@
 package io.timecoin.node.store.table;
 
-import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.codec.LedgerCodec;
@@ -28,8 +28,8 @@ public final class BlockHashIndex {
         this.database = database;
     }
 
-    public static void put(RowWriter writes, CertifiedBlock block) {
-        put(writes, block.certificate().block().bytes(), StoreCodec.key(block.height()));
+    public static void put(RowWriter writes, CommitCertificate certificate) {
+        put(writes, certificate.block().bytes(), StoreCodec.key(certificate.height()));
     }
 
     private static void put(RowWriter writes, Bytes hash, Bytes height) {

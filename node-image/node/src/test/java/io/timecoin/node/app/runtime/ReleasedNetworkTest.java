@@ -13,6 +13,7 @@ import io.timecoin.node.status.StatusCodec;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.LedgerAnswers;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.backup.Archive;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,9 +223,11 @@ class ReleasedNetworkTest {
                 new Archive(archive)
                         .add(
                                 mirror.setup().config().dataDir(),
-                                mirror.setup().identity(),
+                                mirror.setup().copyProof(),
                                 AFTER_ARCHIVING,
-                                2);
+                                2,
+                                Progress.NONE)
+                        .directory();
 
         assertThat(Archive.findBackup(archive, mirror.setup().genesis().hash()))
                 .isEqualTo(added)

@@ -7,6 +7,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
@@ -52,9 +53,11 @@ class ArchiveTest {
         return new Archive(directory.resolve(archive))
                 .add(
                         directory.resolve("data"),
-                        chain.identity(),
+                        chain.proof(),
                         Instant.EPOCH.plus(Duration.ofDays(day)),
-                        2);
+                        2,
+                        Progress.NONE)
+                .directory();
     }
 
     @Test

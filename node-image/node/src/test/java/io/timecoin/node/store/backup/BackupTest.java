@@ -12,6 +12,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StoreIdentity;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.StoredState;
@@ -19,6 +20,7 @@ import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.Verdict;
 import io.timecoin.node.sync.Checkpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +55,8 @@ class BackupTest {
     @Test
     void aRunningNodeIsCopiedAndGoesOn() {
         try (ChainStore running = openWith(4)) {
-            assertThat(Backup.create(data(), backup(), chain.identity())).isEqualTo(4);
+            assertThat(Backup.create(data(), backup(), chain.proof(), Progress.NONE))
+                    .isEqualTo(new Verdict.Verified(4));
             StoredState then =
                     new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.empty());
             chain.write(running, 2, RECORD);
@@ -73,7 +76,7 @@ class BackupTest {
     @Test
     void aRestoredNodeGoesOnFromTheCopyAndKnowsWhatItsKeyHasSigned() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         StoredState then =
                 new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD));
         try (ChainStore later = ChainStore.open(data(), chain.identity())) {
@@ -81,7 +84,14 @@ class BackupTest {
         }
 
         Path aside =
-                Backup.restore(backup(), data(), chain.identity(), chain.proof(), false)
+                Backup.restore(
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE)
+                        .aside()
                         .orElseThrow();
 
         assertThat(aside).isNotEmptyDirectory();
@@ -93,13 +103,22 @@ class BackupTest {
     @Test
     void anotherMasternodeMayBeginWithTheCopy() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         StoreIdentity other =
                 new StoreIdentity(
                         chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
         Path elsewhere = directory.resolve("elsewhere");
 
-        assertThat(Backup.restore(backup(), elsewhere, other, chain.proof(), false)).isEmpty();
+        assertThat(
+                        Backup.restore(
+                                        backup(),
+                                        elsewhere,
+                                        other,
+                                        chain.proof(),
+                                        false,
+                                        Progress.NONE)
+                                .aside())
+                .isEmpty();
 
         try (ChainStore store = ChainStore.open(elsewhere, other)) {
             assertThat(store.load())
@@ -112,18 +131,25 @@ class BackupTest {
     @Test
     void aCopyThatTheMasternodesHaveNotCertifiedIsRefused() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         ChainVerifier nobodySigned = chain.proof((_, _, _) -> false, Optional.empty());
 
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
-                () -> Backup.restore(backup(), data(), chain.identity(), nobodySigned, false));
+                () ->
+                        Backup.restore(
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                nobodySigned,
+                                false,
+                                Progress.NONE));
     }
 
     @Test
     void aCopyWithOtherOutputsThanItsHeadIsRefused() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         try (Database copy = Database.open(backup().resolve("chain"))) {
             copy.write(
                     writes -> writes.delete(Column.UTXOS, Bincode.encode(anOutput().outpoint())));
@@ -131,54 +157,79 @@ class BackupTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false));
+                () ->
+                        Backup.restore(
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE));
     }
 
     @Test
     void aCopyWithoutTheTrustedBlockIsRefused() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         Hash second = chain.commits().get(2).block().block().hash();
 
         ChainVerifier right = chain.proof(Optional.of(new Checkpoint(2, second)));
-        Backup.restore(backup(), data(), chain.identity(), right, false);
+        Backup.restore(backup(), data(), chain.identity(), right, false, Progress.NONE);
         ChainVerifier wrong = chain.proof(Optional.of(new Checkpoint(1, second)));
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
-                () -> Backup.restore(backup(), data(), chain.identity(), wrong, false));
+                () ->
+                        Backup.restore(
+                                backup(), data(), chain.identity(), wrong, false, Progress.NONE));
         ChainVerifier later = chain.proof(Optional.of(new Checkpoint(3, second)));
-        assertThatThrownBy(() -> Backup.restore(backup(), data(), chain.identity(), later, false))
+        assertThatThrownBy(() ->
+                        Backup.restore(
+                                backup(), data(), chain.identity(), later, false, Progress.NONE))
                 .hasMessageContaining("it ends at block 2, below the trusted block 3");
     }
 
     @Test
     void aBackupIsNeverOverwritten() {
         openWith(1).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Backup.create(data(), backup(), chain.identity()));
+                () -> Backup.create(data(), backup(), chain.proof(), Progress.NONE));
     }
 
     @Test
     void nothingIsCopiedFromWhereThereIsNothing() {
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Backup.create(data(), backup(), chain.identity()));
+                () -> Backup.create(data(), backup(), chain.proof(), Progress.NONE));
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false));
+                () ->
+                        Backup.restore(
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE));
     }
 
     @Test
     void aRunningNodesDataAreNotReplaced() {
         openWith(1).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         try (ChainStore running = ChainStore.open(data(), chain.identity())) {
             assertRefused(
                     StoreException.Reason.IN_USE,
-                    () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false));
+                    () ->
+                            Backup.restore(
+                                    backup(),
+                                    data(),
+                                    chain.identity(),
+                                    chain.proof(),
+                                    false,
+                                    Progress.NONE));
             assertThat(running.verify()).isEqualTo(1);
         }
     }
@@ -186,13 +237,15 @@ class BackupTest {
     @Test
     void theCopyOfAnotherNetworkIsRefusedAndTheDataStay() {
         openWith(2).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         StoreIdentity foreign =
                 new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
 
         assertRefused(
                 StoreException.Reason.FOREIGN_GENESIS,
-                () -> Backup.restore(backup(), data(), foreign, chain.proof(), false));
+                () ->
+                        Backup.restore(
+                                backup(), data(), foreign, chain.proof(), false, Progress.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(2);
@@ -202,7 +255,7 @@ class BackupTest {
     @Test
     void aDamagedCopyIsRefusedAndTheDataStay() throws IOException {
         openWith(2).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         for (Path file : files(backup().resolve("chain"), ".sst")) {
             byte[] content = Files.readAllBytes(file);
             content[content.length / 4] ^= 1;
@@ -211,7 +264,14 @@ class BackupTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false));
+                () ->
+                        Backup.restore(
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(2);
@@ -221,13 +281,20 @@ class BackupTest {
     @Test
     void votesThatCannotBeReadAreOnlyForgottenOnRequest() throws IOException {
         openWith(2).close();
-        Backup.create(data(), backup(), chain.identity());
+        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
         Files.delete(data().resolve("chain/CURRENT"));
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () -> Backup.restore(backup(), data(), chain.identity(), chain.proof(), false));
-        Backup.restore(backup(), data(), chain.identity(), chain.proof(), true);
+                () ->
+                        Backup.restore(
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE));
+        Backup.restore(backup(), data(), chain.identity(), chain.proof(), true, Progress.NONE);
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.load().head()).contains(chain.head());
@@ -240,7 +307,8 @@ class BackupTest {
         Files.createDirectories(backup().resolve("chain.new"));
         Files.writeString(backup().resolve("chain.new/CURRENT"), "half");
 
-        assertThat(Backup.create(data(), backup(), chain.identity())).isEqualTo(2);
+        assertThat(Backup.create(data(), backup(), chain.proof(), Progress.NONE))
+                .isEqualTo(new Verdict.Verified(2));
     }
 
     @Test

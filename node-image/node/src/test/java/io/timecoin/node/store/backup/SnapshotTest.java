@@ -14,6 +14,7 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.Housework;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StoreIdentity;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.db.DamagedStore;
@@ -74,11 +75,11 @@ class SnapshotTest {
 
     private Snapshot.Summary export() {
         written().close();
-        return Snapshot.export(data(), file(), chain.genesis(), NEWEST, _ -> {});
+        return Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE);
     }
 
     private void restore(ChainVerifier verifier) {
-        Snapshot.restore(file(), elsewhere(), other(), verifier, false, _ -> {});
+        Snapshot.restore(file(), elsewhere(), other(), verifier, false, Progress.NONE);
     }
 
     private void assertNothingBegun() {
@@ -90,13 +91,13 @@ class SnapshotTest {
     void aNodeBeginsWithTheSnapshotOfARunningOne() {
         try (ChainStore running = written()) {
             Snapshot.Summary made =
-                    Snapshot.export(data(), file(), chain.genesis(), NEWEST, _ -> {});
+                    Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE);
 
             assertThat(made)
                     .isEqualTo(
                             new Snapshot.Summary(
                                     3, chain.head().hash(), chain.head().utxo().digest(), 4));
-            assertThat(Snapshot.verify(file(), chain.proof(), _ -> {})).isEqualTo(made);
+            assertThat(Snapshot.verify(file(), chain.proof(), Progress.NONE)).isEqualTo(made);
             restore(chain.proof());
 
             assertThat(running.verify()).isEqualTo(4);
@@ -143,11 +144,11 @@ class SnapshotTest {
         written().close();
 
         Snapshot.Summary made =
-                Snapshot.export(data(), file(), chain.genesis(), OptionalLong.of(2), _ -> {});
+                Snapshot.export(data(), file(), chain.genesis(), OptionalLong.of(2), Progress.NONE);
 
         assertThat(made.outputs()).isEqualTo(3);
         assertThat(made.utxo()).isEqualTo(chain.commits().get(2).after().utxo().digest());
-        assertThat(Snapshot.verify(file(), chain.proof(), _ -> {})).isEqualTo(made);
+        assertThat(Snapshot.verify(file(), chain.proof(), Progress.NONE)).isEqualTo(made);
     }
 
     @Test
@@ -163,7 +164,7 @@ class SnapshotTest {
                                     file(),
                                     chain.genesis(),
                                     OptionalLong.of(height),
-                                    _ -> {}));
+                                    Progress.NONE));
         }
         assertThat(file()).doesNotExist();
     }
@@ -177,7 +178,7 @@ class SnapshotTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, _ -> {}));
+                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE));
         assertThat(directory).isDirectoryNotContaining("glob:**snapshot*");
     }
 
@@ -210,7 +211,7 @@ class SnapshotTest {
         assertRefused(StoreException.Reason.NOT_TRUSTED, () -> restore(chain.proof()));
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
-                () -> Snapshot.verify(file(), chain.proof(), _ -> {}));
+                () -> Snapshot.verify(file(), chain.proof(), Progress.NONE));
         assertNothingBegun();
     }
 
@@ -256,7 +257,7 @@ class SnapshotTest {
                                 another.identity(),
                                 another.proof(),
                                 false,
-                                _ -> {}));
+                                Progress.NONE));
         assertNothingBegun();
     }
 
@@ -272,12 +273,12 @@ class SnapshotTest {
                         Snapshot.verify(
                                 file(),
                                 chain.proof(Optional.of(new Checkpoint(2, first))),
-                                _ -> {}));
+                                Progress.NONE));
         assertThatThrownBy(() ->
                         Snapshot.verify(
                                 file(),
                                 chain.proof(Optional.of(new Checkpoint(99, first))),
-                                _ -> {}))
+                                Progress.NONE))
                 .hasMessageContaining("below the trusted block 99");
     }
 
@@ -286,17 +287,17 @@ class SnapshotTest {
         try (ChainStore store = written()) {
             Housework.prune(store, 2);
         }
-        Snapshot.export(data(), file(), chain.genesis(), NEWEST, _ -> {});
+        Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE);
         Hash first = chain.commits().get(1).block().block().hash();
 
-        assertThat(Snapshot.verify(file(), chain.proof(), _ -> {}).height()).isEqualTo(3);
+        assertThat(Snapshot.verify(file(), chain.proof(), Progress.NONE).height()).isEqualTo(3);
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
                 () ->
                         Snapshot.verify(
                                 file(),
                                 chain.proof(Optional.of(new Checkpoint(1, first))),
-                                _ -> {}));
+                                Progress.NONE));
     }
 
     @Test
@@ -305,10 +306,10 @@ class SnapshotTest {
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, _ -> {}));
+                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE));
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Snapshot.verify(directory.resolve("none"), chain.proof(), _ -> {}));
+                () -> Snapshot.verify(directory.resolve("none"), chain.proof(), Progress.NONE));
     }
 
     @Test
@@ -319,7 +320,7 @@ class SnapshotTest {
         }
 
         Snapshot.Restored restored =
-                Snapshot.restore(file(), elsewhere(), other(), chain.proof(), false, _ -> {});
+                Snapshot.restore(file(), elsewhere(), other(), chain.proof(), false, Progress.NONE);
 
         assertThat(restored.aside()).hasValueSatisfying(aside -> assertThat(aside).exists());
         try (ChainStore store = ChainStore.open(elsewhere(), other());

@@ -13,6 +13,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.MetaKeys;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
@@ -59,10 +60,10 @@ class ChangingMasternodesTest {
     void aSnapshotProvesWhoHasJoined() {
         written().close();
         Path file = directory.resolve("snapshot");
-        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), _ -> {});
+        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), Progress.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
-        Snapshot.restore(file, elsewhere, chain.identity(), chain.proof(), false, _ -> {});
+        Snapshot.restore(file, elsewhere, chain.identity(), chain.proof(), false, Progress.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -74,9 +75,9 @@ class ChangingMasternodesTest {
     void aCopyIsBelievedWithTheMasternodesThatItsBlocksLeadToAndNoOthers() {
         written().close();
         Path backup = directory.resolve("backup");
-        Backup.create(data(), backup, chain.identity());
+        Backup.create(data(), backup, chain.proof(), Progress.NONE);
         Path elsewhere = directory.resolve("elsewhere");
-        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false);
+        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false, Progress.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -85,7 +86,13 @@ class ChangingMasternodesTest {
             database.write(writes -> writes.delete(Column.META, MetaKeys.MEMBERSHIP));
         }
         assertThatThrownBy(() ->
-                        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false))
+                        Backup.restore(
+                                backup,
+                                elsewhere,
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("does not match its blocks");
     }

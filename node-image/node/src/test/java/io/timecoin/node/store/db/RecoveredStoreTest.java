@@ -8,6 +8,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StorageFormats;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.TestChain;
@@ -49,14 +50,19 @@ class RecoveredStoreTest {
     void aSnapshotIsRestoredOnlyIfTheRecordIsAccepted() {
         RecoveryId id = recovered();
         Path file = directory.resolve("snapshot");
-        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), _ -> {});
+        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), Progress.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
         assertThatThrownBy(() ->
                         Snapshot.restore(
-                                file, elsewhere, chain.identity(), chain.proof(), false, _ -> {}))
+                                file,
+                                elsewhere,
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE))
                 .hasMessageContaining("block 3 belongs to a recovery");
-        Snapshot.restore(file, elsewhere, chain.identity(), accepting(id), false, _ -> {});
+        Snapshot.restore(file, elsewhere, chain.identity(), accepting(id), false, Progress.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -68,13 +74,19 @@ class RecoveredStoreTest {
     void aBackupIsRestoredOnlyIfTheRecordIsAcceptedAndCanBeRebuilt() {
         RecoveryId id = recovered();
         Path backup = directory.resolve("backup");
-        Backup.create(data(), backup, chain.identity());
+        Backup.create(data(), backup, chain.proof(), Progress.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
         assertThatThrownBy(() ->
-                        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false))
+                        Backup.restore(
+                                backup,
+                                elsewhere,
+                                chain.identity(),
+                                chain.proof(),
+                                false,
+                                Progress.NONE))
                 .hasMessageContaining("block 3 belongs to a recovery");
-        Backup.restore(backup, elsewhere, chain.identity(), accepting(id), false);
+        Backup.restore(backup, elsewhere, chain.identity(), accepting(id), false, Progress.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             store.rebuild(chain.genesis());
