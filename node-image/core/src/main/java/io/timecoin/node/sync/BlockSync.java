@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
  * voting.
  *
  * <p>A trusted checkpoint is a target even before any peer has proved a height. Once the node is at the head, {@link
- * Backfill} adds the missing older blocks.
+ * MembershipBackfill} and {@link Backfill} add the missing older blocks.
  *
  * <p>Every state change ends in {@link #advance}, which takes whatever steps are possible next.
  */
@@ -46,6 +46,7 @@ public final class BlockSync {
     private boolean ownMember;
     private final Function<CertifiedBlock, Optional<String>> appender;
     private final Backfill backfill;
+    private final MembershipBackfill changes;
     private final SyncPeers peers = new SyncPeers();
     private final BlockFetcher fetcher;
     private long head;
@@ -68,13 +69,15 @@ public final class BlockSync {
             int quorum,
             boolean ownMember,
             Function<CertifiedBlock, Optional<String>> appender,
-            Backfill backfill) {
+            Backfill backfill,
+            MembershipBackfill changes) {
         this.settings = settings;
         this.head = head;
         this.quorum = quorum;
         this.ownMember = ownMember;
         this.appender = appender;
         this.backfill = backfill;
+        this.changes = changes;
         this.fetcher = new BlockFetcher(settings, peers);
     }
 
@@ -107,6 +110,7 @@ public final class BlockSync {
     /** Removes a disconnected peer and reassigns its request. */
     public List<SyncEffect> peerGone(ConnectionId peer) {
         List<SyncEffect> effects = new ArrayList<>();
+        changes.peerGone(peer);
         if (peers.remove(peer)) {
             advance(effects);
         }
@@ -139,7 +143,9 @@ public final class BlockSync {
     /** Handles certified blocks from a peer, ignoring any that were not requested from it. */
     public List<SyncEffect> received(ConnectionId peer, List<CertifiedBlock> blocks) {
         List<SyncEffect> effects = new ArrayList<>();
-        if (fetcher.received(peer, blocks, effects)) {
+        if (changes.received(peer, peers.requestOf(peer), blocks, effects)) {
+            advance(effects);
+        } else if (fetcher.received(peer, blocks, effects)) {
             // Verified in a separate step, so that the next blocks download meanwhile.
             fetcher.requestNew(head, target(), effects);
             effects.add(new Arm(new BlocksArrived(), Duration.ZERO));
@@ -162,7 +168,7 @@ public final class BlockSync {
 
     /** While all peers have pruned the next old block, asks one of them per height: it may have backfilled since. */
     private void pollForOldBlocks(List<SyncEffect> effects) {
-        if (backfillRemaining() > 0
+        if (backfill.missing(head).isPresent()
                 && peers.chains().noneMatch(chain -> chain.has(backfill.next()))) {
             List<ConnectionId> all = peers.ids(_ -> true);
             if (!all.isEmpty()) {
@@ -178,6 +184,8 @@ public final class BlockSync {
             case InitialQueryExpired() -> asking = false;
             case BlocksArrived() -> {}
             case RequestExpired expiry -> fetcher.expired(expiry, effects);
+            case SyncTimer.NextChangeDue() -> changes.resume();
+            case SyncTimer.ChangeRetryDue() -> changes.retry();
         }
         advance(effects);
         return effects;
@@ -236,7 +244,9 @@ public final class BlockSync {
 
     /** Returns the number of old blocks still to download. */
     public long backfillRemaining() {
-        return backfill.missing(head).map(range -> range.end() - range.start() + 1).orElse(0L);
+        Optional<BlockRange> missing = backfill.missing(head);
+        return missing.map(range -> range.end() - range.start() + 1).orElse(0L)
+                + changes.lostBelow(missing.map(BlockRange::start).orElse(backfill.next() + 1));
     }
 
     /** Whether this node's head is below a proven peer height or the trusted checkpoint. */
@@ -272,6 +282,7 @@ public final class BlockSync {
             asking = false;
         }
         if (!asking && !isBehind()) {
+            changes.advance(peers, effects);
             backfill.missing(head).ifPresent(range -> fetcher.requestOld(range, effects));
         }
     }

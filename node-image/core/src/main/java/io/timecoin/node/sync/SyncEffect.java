@@ -19,6 +19,9 @@ public sealed interface SyncEffect {
     /** Store a verified block below the lowest stored one. */
     record StoreBackfilled(CertifiedBlock block) implements SyncEffect {}
 
+    /** Store a verified block that changed the membership, and that the store had lost. */
+    record StoreLostChange(CertifiedBlock block) implements SyncEffect {}
+
     /** Disconnect this peer, which sent an invalid block or none of the blocks it advertised. */
     record Disconnect(ConnectionId peer, String reason) implements SyncEffect {}
 }

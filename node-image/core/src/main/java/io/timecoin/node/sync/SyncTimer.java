@@ -12,4 +12,10 @@ public sealed interface SyncTimer {
 
     /** A block request has timed out. */
     record RequestExpired(ConnectionId peer, long startHeight) implements SyncTimer {}
+
+    /** The {@link MembershipBackfill} may take its next step. */
+    record NextChangeDue() implements SyncTimer {}
+
+    /** The peers that did not have a lost membership change may be asked again. */
+    record ChangeRetryDue() implements SyncTimer {}
 }

@@ -46,7 +46,15 @@ class BackfillTest {
     private BlockSync backfill(SyncSettings settings, long firstFrom, long secondFrom) {
         Hash below = chain.get(LOWEST - 1).block().hash();
         Backfill backfill = new Backfill(settings, LOWEST, below, _ -> fault);
-        BlockSync sync = new BlockSync(settings, HEAD, 2, false, _ -> Optional.empty(), backfill);
+        BlockSync sync =
+                new BlockSync(
+                        settings,
+                        HEAD,
+                        2,
+                        false,
+                        _ -> Optional.empty(),
+                        backfill,
+                        SyncFixture.nothingLost());
         sync.peerReady(FIRST, SyncFixture.NODE_ONE, true);
         sync.peerReady(SECOND, SyncFixture.NODE_TWO, true);
         sync.prunedBelow(FIRST, firstFrom);

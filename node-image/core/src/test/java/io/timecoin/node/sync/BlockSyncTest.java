@@ -88,7 +88,8 @@ class BlockSyncTest extends SyncFixture {
                         QUORUM_OF_FOUR,
                         true,
                         this::append,
-                        NOTHING_BELOW);
+                        NOTHING_BELOW,
+                        nothingLost());
         wary.start();
         wary.timerFired(new InitialQueryExpired());
 

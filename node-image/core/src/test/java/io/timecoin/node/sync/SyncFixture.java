@@ -2,13 +2,19 @@ package io.timecoin.node.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.sync.SyncEffect.Arm;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
@@ -26,6 +32,15 @@ abstract class SyncFixture {
     static final NodeId NODE_ONE = NodeId.fromHex("01".repeat(NodeId.LENGTH));
     static final NodeId NODE_TWO = NodeId.fromHex("02".repeat(NodeId.LENGTH));
     static final int QUORUM_OF_FOUR = 3;
+    static final PublicKey VOTER = PublicKey.fromHex("11".repeat(PublicKey.LENGTH));
+    static final Genesis GENESIS =
+            new Genesis(
+                    "sync",
+                    NetworkType.TESTNET,
+                    2,
+                    1_764_547_200,
+                    List.of(new Member(VOTER, MasternodeTier.FREE, "TIME0reward", "free-0")),
+                    List.of());
 
     static final Backfill NOTHING_BELOW =
             new Backfill(SyncSettings.DEFAULT, 1, Hash.ZERO, _ -> Optional.empty());
@@ -33,7 +48,20 @@ abstract class SyncFixture {
     final List<Long> appended = new ArrayList<>();
     final BlockSync sync =
             new BlockSync(
-                    SyncSettings.DEFAULT, 0, QUORUM_OF_FOUR, true, this::append, NOTHING_BELOW);
+                    SyncSettings.DEFAULT,
+                    0,
+                    QUORUM_OF_FOUR,
+                    true,
+                    this::append,
+                    NOTHING_BELOW,
+                    nothingLost());
+
+    static MembershipBackfill nothingLost() {
+        return new MembershipBackfill(
+                SyncSettings.DEFAULT,
+                _ -> Optional.empty(),
+                new MembershipProof(GENESIS, (_, _, _) -> true));
+    }
 
     Optional<String> append(CertifiedBlock block) {
         if (block.block().header().blockReward() < 0) {

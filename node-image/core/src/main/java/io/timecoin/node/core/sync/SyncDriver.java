@@ -2,6 +2,7 @@ package io.timecoin.node.core.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.chain.BlockRules;
@@ -31,6 +32,7 @@ import io.timecoin.node.step.Cooldown;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.sync.Backfill;
 import io.timecoin.node.sync.BlockSync;
+import io.timecoin.node.sync.MembershipBackfill;
 import io.timecoin.node.sync.SyncEffect;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.sync.SyncTimer;
@@ -108,7 +110,14 @@ public final class SyncDriver {
                                 settings.sync(),
                                 found.lowest(),
                                 chain.parentHash(found.lowest()),
-                                this::faultOfBackfilled));
+                                this::faultOfBackfilled),
+                        new MembershipBackfill(
+                                settings.sync(),
+                                found.blocks(),
+                                new MembershipProof(
+                                        settings.genesis(),
+                                        chain.transactionRules().verifier(),
+                                        chain.recovery().reached())));
     }
 
     public void start() {
@@ -407,6 +416,10 @@ public final class SyncDriver {
                     step.add(new NodeAction.Send(peer, new GetCertifiedBlocks(start, end)));
             case SyncEffect.StoreBackfilled(CertifiedBlock block) -> {
                 step.add(new Write.SaveBackfilled(block));
+                step.add(new NodeReport.BlockBackfilled(block.height()));
+            }
+            case SyncEffect.StoreLostChange(CertifiedBlock block) -> {
+                step.add(new Write.SaveLostChange(block));
                 step.add(new NodeReport.BlockBackfilled(block.height()));
             }
             case SyncEffect.Arm(var timer, Duration delay) ->
