@@ -2,6 +2,10 @@ package io.timecoin.node.store.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import io.timecoin.node.store.verify.CopyVerifier;
+import java.util.stream.Stream;
+import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
@@ -86,6 +90,10 @@ class OneWrongItemTest {
         /** There is a row of a rival chain, or one that is well formed but unsigned. */
         FOREIGN
     }
+
+    /** A value has the most positions, so it is changed most often. */
+    private static final List<Fault> FAULTS =
+            Stream.concat(Collections.nCopies(3, Fault.VALUE).stream(), Stream.of(Fault.values())).toList();
 
     /** A seed's chain with its clean copies. */
     private final class Run {
@@ -199,6 +207,21 @@ class OneWrongItemTest {
                             Progress.NONE));
         }
 
+        /** Returns the items that a restore would store, or empty if it is refused. */
+        Optional<List<VerifiedItem>> verify(Database copy) {
+            List<VerifiedItem> items = new ArrayList<>();
+            try {
+                new CopyVerifier(directory, copy, _ -> false, Progress.NONE)
+                        .verify(verifier(), pass -> {
+                            items.clear();
+                            return pass.run(items::add);
+                        });
+                return Optional.of(items);
+            } catch (StoreException _) {
+                return Optional.empty();
+            }
+        }
+
         <T> T any(List<T> all) {
             return all.get(random.nextInt(all.size()));
         }
@@ -223,7 +246,7 @@ class OneWrongItemTest {
                     Run run = new Run("backup", seed, shape(seed));
                     // A data directory has all that a backup has, and the signing record.
                     Path backup = run.writeStore();
-                    tryRows(run, backup, backup, List.of(Column.values()));
+                    tryRows(run, backup, backup, List.of(Column.values()), 12);
                 });
     }
 
@@ -255,7 +278,7 @@ class OneWrongItemTest {
                             run,
                             archive.directory(),
                             newest,
-                            List.of(Column.META, Column.META, Column.CERTIFICATES));
+                            List.of(Column.META, Column.META, Column.CERTIFICATES), 1);
                     var clean = run.restore(archive.directory());
                     try (Database database = Database.open(newest.resolve("chain"))) {
                         database.write(writes ->
@@ -277,48 +300,50 @@ class OneWrongItemTest {
                 });
     }
 
-    private void tryRows(Run run, Path source, Path backup, List<Column> columns) {
+    /**
+     * Tries faults in each column, one at a time. A restore takes far longer than its verification, so after a column's first
+     * fault it runs only if the verification passes on other items than for the clean copy.
+     */
+    private void tryRows(Run run, Path source, Path backup, List<Column> columns, int faultsPerColumn) {
         Map<Column, Map<Bytes, Bytes>> clean = run.restore(source).orElseThrow();
         try (Database database = Database.open(backup.resolve("chain"));
-                Database foreign = Database.open(writeRival(run).resolve("chain"))) {
+                Database rival = Database.open(writeRival(run).resolve("chain"))) {
+            List<VerifiedItem> cleanItems = run.verify(database).orElseThrow();
             for (Column column : columns) {
                 List<Database.Row> rows = StoreRows.raw(database, column);
-                List<Database.Row> others =
-                        StoreRows.raw(foreign, column).stream()
-                                .filter(row -> !rows.contains(row))
-                                .toList();
-                Fault fault = rows.isEmpty() ? Fault.FOREIGN : run.any(List.of(Fault.values()));
-                if (fault == Fault.FOREIGN && others.isEmpty()) {
-                    continue;
+                List<Database.Row> foreign = StoreRows.raw(rival, column).stream().filter(row -> !rows.contains(row)).toList();
+                for (int trial = 0; trial < faultsPerColumn; trial++) {
+                    Change change = generate(run, rows, foreign);
+                    Optional<Bytes> before = database.rows().get(column, change.key());
+                    set(database, column, change.key(), change.value());
+                    if (trial == 0 || run.verify(database).filter(items -> !items.equals(cleanItems)).isPresent()) {
+                        String what = "%s, rule set %s: %s row %s of %s".formatted(run.shape, run.rules, change.fault(), change.key(), column);
+                        // A further row of the journal can release the payments of earlier ones.
+                        Set<Column> mayShrink = before.isPresent() || column == Column.JOURNAL ? mayShrink(run, column) : Set.of();
+                        run.restore(source).ifPresent(found -> assertSame(run, what, found, clean, mayShrink));
+                    }
+                    set(database, column, change.key(), before);
                 }
-                Database.Row row = run.any(fault == Fault.FOREIGN ? others : rows);
-                Bytes key = fault == Fault.ADDED ? run.flipped(row.key()) : row.key();
-                Optional<Bytes> before = database.rows().get(column, key);
-                set(
-                        database,
-                        column,
-                        key,
-                        switch (fault) {
-                            case VALUE -> Optional.of(run.flipped(row.value()));
-                            case REMOVED -> Optional.empty();
-                            case ADDED, FOREIGN -> Optional.of(row.value());
-                            case SWAPPED -> Optional.of(run.any(rows).value());
-                        });
-                String what =
-                        "%s, rule set %s: %s row %s of %s"
-                                .formatted(run.shape, run.rules, fault, key, column);
-                boolean mayHideARow = before.isPresent() || column == Column.JOURNAL;
-                run.restore(source)
-                        .ifPresent(found ->
-                                assertSame(
-                                        run,
-                                        what,
-                                        found,
-                                        clean,
-                                        mayHideARow ? mayShrink(run, column) : Set.of()));
-                set(database, column, key, before);
             }
         }
+    }
+
+    /** A row's new value; empty to remove it. */
+    private record Change(Fault fault, Bytes key, Optional<Bytes> value) {}
+
+    private static Change generate(Run run, List<Database.Row> rows, List<Database.Row> foreign) {
+        Fault fault = rows.isEmpty() ? Fault.FOREIGN : run.any(FAULTS);
+        Database.Row junk = new Database.Row(run.flipped(Hash.ZERO.bytes()), Bytes.EMPTY);
+        Database.Row row = run.any(fault != Fault.FOREIGN ? rows : foreign.isEmpty() ? List.of(junk) : foreign);
+        return new Change(
+                fault,
+                fault == Fault.ADDED ? run.flipped(row.key()) : row.key(),
+                switch (fault) {
+                    case VALUE -> Optional.of(run.flipped(row.value()));
+                    case REMOVED -> Optional.empty();
+                    case ADDED, FOREIGN -> Optional.of(row.value());
+                    case SWAPPED -> Optional.of(run.any(rows).value());
+                });
     }
 
     /** The rival has the same genesis, but none of its signatures is by the real voters or owners. */

@@ -3,6 +3,8 @@ package io.timecoin.node.store.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
@@ -252,6 +254,39 @@ class VerifiedRestoreTest {
                         Bincode.encode(new Block(old.header(), body, old.masternodeRewards()))));
 
         assertRefusedAndUnverified("its transactions do not match its Merkle root");
+    }
+
+    @Test
+    void theCertificateOfAPrunedBlockIsVerifiedToo() {
+        CommitCertificate real = chain.pay(4).block(1).certificate();
+        CommitCertificate forged = new CommitCertificate(1, 0, Hash.fromHex("ab".repeat(32)), real.utxo(), real.signatures());
+        chain.writeTo(data(), 3);
+        change(writes -> writes.put(Column.CERTIFICATES, StoreCodec.key(1), StoreCodec.ofCertificate(forged)));
+
+        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("block 1: the signature of");
+    }
+
+    @Test
+    void aWrongAmountInTheUndoDataOfAPrunedCopyRefusesIt() {
+        chain.pay(4).writeTo(data(), 3);
+        List<Utxo> spent;
+        try (ChainStore store = ChainStore.open(data(), chain.identity())) {
+            spent = new ArrayList<>(store.ledger().spentBy(3));
+        }
+        Utxo real = spent.removeFirst();
+        spent.addFirst(Utxo.of(real.outpoint(), new TxOutput(real.value() + 1, real.scriptPubkey())));
+        change(writes -> writes.put(Column.UNDO, StoreCodec.key(3), LedgerCodec.undo(spent)));
+
+        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("the undo data does not match");
+    }
+
+    @Test
+    void aCoinWithAnotherAddressThanItsScriptRefusesTheCopy() {
+        Utxo real = chain.pay(1).coin();
+        chain.writeTo(data(), 1);
+        change(writes -> CommitWriter.create(writes, List.of(new Utxo(real.outpoint(), real.value(), real.scriptPubkey(), "TIME0thief"))));
+
+        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("has another address than its script");
     }
 
     @Test
