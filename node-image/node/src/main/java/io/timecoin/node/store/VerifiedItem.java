@@ -54,7 +54,7 @@ public sealed interface VerifiedItem {
     /**
      * A payment in no block. Its form and signatures are valid; whether its signers own its inputs is still open.
      *
-     * @param certificate by the current or the previous voters
+     * @param certificate one that makes it final
      * @param unconfirmedInputs those of its inputs that other such payments create
      */
     record Pending(
@@ -63,7 +63,7 @@ public sealed interface VerifiedItem {
             List<Utxo> unconfirmedInputs)
             implements VerifiedItem {}
 
-    /** A certificate by still earlier voters, who may only decide between two {@link Pending} payments (decision 14). */
+    /** A certificate by former voters, who may only decide between two {@link Pending} payments (decision 14). */
     record OldCertificate(Transaction payment, FinalityCertificate certificate)
             implements VerifiedItem {}
 

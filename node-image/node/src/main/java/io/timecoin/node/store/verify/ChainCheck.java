@@ -3,6 +3,7 @@ package io.timecoin.node.store.verify;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.MembershipProof;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockTerms;
@@ -14,7 +15,7 @@ import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
-import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
@@ -26,14 +27,11 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 
 /**
  * Verifies the blocks, commit certificates, membership and UTXO set of a copy in one pass from the lowest height to the head.
@@ -51,7 +49,7 @@ final class ChainCheck {
     private final Consumer<VerifiedItem> out;
     private final ChainState head;
     private final DeferredSignatures signatures;
-    private final Map<Long, MemberSet> voters = new HashMap<>();
+    private final VoterSets voters = new VoterSets();
     private MembershipProof proof;
 
     /** The certificate of the last height that has passed. */
@@ -82,8 +80,7 @@ final class ChainCheck {
         return isVerifiedAlready || signatures.verify(key, message, signature);
     }
 
-    /** Returns the voters of each set that the copy has proved, by number. */
-    Map<Long, MemberSet> voters() {
+    VoterSets voters() {
         return voters;
     }
 
@@ -110,10 +107,12 @@ final class ChainCheck {
         long first = copy.firstUnchangedHeight();
         Membership claimed = claimedMembership();
         if (verifier.trustsVoters()) {
-            LongStream.rangeClosed(1, claimed.earlier().size())
-                    .map(back -> claimed.number() - back)
-                    .forEach(number ->
-                            claimed.setOf(number).ifPresent(set -> voters.put(number, set)));
+            voters.addEarlier(claimed);
+        }
+        // The signatures prove the branch's number, but not its height.
+        Branch branch = claimed.branch();
+        if (branch.isRewound() && !copy.changesBelow(first).contains(branch.height())) {
+            throw copy.corrupt("it does not list its rewind block " + branch.height());
         }
         proof =
                 proof.startingAt(
@@ -124,7 +123,7 @@ final class ChainCheck {
         return checkFrom(first);
     }
 
-    /** No block commits to the earlier sets. */
+    /** No block commits to the earlier sets, so the store of an unproven backup lacks them. */
     private static Membership withoutEarlierSets(Membership all) {
         return new Membership(
                 all.number(),
@@ -134,7 +133,8 @@ final class ChainCheck {
                 all.deposits(),
                 all.registered(),
                 all.departing(),
-                all.unseated());
+                all.unseated(),
+                all.branch());
     }
 
     private Membership claimedMembership() {
@@ -216,7 +216,7 @@ final class ChainCheck {
                             block, undo.take(block, store.ledger().spentBy(height))));
         }
         signatures.finish();
-        if (!claimedMembership().hash().equals(proof.members().hash())) {
+        if (!withoutEarlierSets(claimedMembership()).equals(withoutEarlierSets(proof.members()))) {
             throw refusal(head.height(), "its membership does not match its blocks", followsGap);
         }
         UtxoAccumulator outputs = checkOutputs();
@@ -277,7 +277,7 @@ final class ChainCheck {
     }
 
     private void noteVoters() {
-        voters.putIfAbsent(proof.members().number(), proof.members().set());
+        voters.add(proof.members(), last.round() == RecoveryId.ROUND);
     }
 
     /** Among pruned blocks and right after them, a fault may only show that a change of the membership is missing. */

@@ -22,7 +22,6 @@ import io.timecoin.node.store.table.RowNumbers;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -42,16 +41,15 @@ final class PaymentCheck {
     private final LedgerStore ledger;
     private final TransactionRules rules;
     private final VerifiedItem.Chain chain;
-    private final Map<Long, MemberSet> voters;
+    private final VoterSets voters;
     private final Consumer<VerifiedItem> out;
     private final DeferredSignatures signatures;
 
-    /** Prepares the check; {@code voters} has each proved set by its number. */
     PaymentCheck(
             Copy copy,
             ChainVerifier verifier,
             VerifiedItem.Chain chain,
-            Map<Long, MemberSet> voters,
+            VoterSets voters,
             Consumer<VerifiedItem> out) {
         this.copy = copy;
         this.ledger = copy.store().ledger();
@@ -124,7 +122,7 @@ final class PaymentCheck {
             requireAuthentic(payment);
             Optional<FinalityCertificate> certificate = certificateOf(payment);
             Optional<FinalityCertificate> recent =
-                    certificate.filter(one -> one.set() >= chain.membership().number() - 1);
+                    certificate.filter(one -> voters.makesFinal(one.set()));
             if (certificate.isPresent() && recent.isEmpty()) {
                 certifiedLongAgo.add(payment.txid());
             }
@@ -147,17 +145,17 @@ final class PaymentCheck {
         if (stored.filter(certificate -> !certificate.txid().equals(payment.txid())).isPresent()) {
             throw copy.corrupt("the certificate of " + payment.txid() + " is of another payment");
         }
-        return stored.filter(this::counts);
+        return stored.filter(this::counts).filter(one -> voters.decidesContests(one.set()));
     }
 
     /** Verifies a finality certificate, and returns false for one that is to be dropped. Every certificate passes here. */
     private boolean counts(FinalityCertificate certificate) {
-        MemberSet set = voters.get(certificate.set());
-        if (set == null) {
+        Optional<MemberSet> set = voters.find(certificate.set());
+        if (set.isEmpty()) {
             return false;
         }
         FinalityVerifier verifier =
-                new FinalityVerifier(rules.chainId(), certificate.set(), set, signatures);
+                new FinalityVerifier(rules.chainId(), certificate.set(), set.get(), signatures);
         Hash txid = certificate.txid();
         signatures.require(
                 () -> verifier.faultOf(certificate),

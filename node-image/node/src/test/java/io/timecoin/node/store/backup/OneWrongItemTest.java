@@ -2,10 +2,6 @@ package io.timecoin.node.store.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
-import io.timecoin.node.store.verify.CopyVerifier;
-import java.util.stream.Stream;
-import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
@@ -24,9 +20,11 @@ import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.TestChain;
+import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.CopyVerifier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -35,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +45,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +93,8 @@ class OneWrongItemTest {
 
     /** A value has the most positions, so it is changed most often. */
     private static final List<Fault> FAULTS =
-            Stream.concat(Collections.nCopies(3, Fault.VALUE).stream(), Stream.of(Fault.values())).toList();
+            Stream.concat(Collections.nCopies(3, Fault.VALUE).stream(), Stream.of(Fault.values()))
+                    .toList();
 
     /** A seed's chain with its clean copies. */
     private final class Run {
@@ -118,11 +119,11 @@ class OneWrongItemTest {
                         .activate(rules)
                         .seat("one")
                         .pay(random.nextInt(1, 3));
-                if (random.nextBoolean()) {
-                    chain.recover();
-                } else {
-                    chain.seat("two");
-                }
+                List<Runnable> events =
+                        new ArrayList<>(
+                                List.of(chain::recover, chain::rewind, () -> chain.seat("two")));
+                Collections.shuffle(events, random);
+                events.subList(0, random.nextInt(1, events.size() + 1)).forEach(Runnable::run);
                 addPending();
                 chain.pay(random.nextInt(6, 8));
             }
@@ -212,10 +213,12 @@ class OneWrongItemTest {
             List<VerifiedItem> items = new ArrayList<>();
             try {
                 new CopyVerifier(directory, copy, _ -> false, Progress.NONE)
-                        .verify(verifier(), pass -> {
-                            items.clear();
-                            return pass.run(items::add);
-                        });
+                        .verify(
+                                verifier(),
+                                pass -> {
+                                    items.clear();
+                                    return pass.run(items::add);
+                                });
                 return Optional.of(items);
             } catch (StoreException _) {
                 return Optional.empty();
@@ -278,7 +281,8 @@ class OneWrongItemTest {
                             run,
                             archive.directory(),
                             newest,
-                            List.of(Column.META, Column.META, Column.CERTIFICATES), 1);
+                            List.of(Column.META, Column.META, Column.CERTIFICATES),
+                            1);
                     var clean = run.restore(archive.directory());
                     try (Database database = Database.open(newest.resolve("chain"))) {
                         database.write(writes ->
@@ -304,23 +308,41 @@ class OneWrongItemTest {
      * Tries faults in each column, one at a time. A restore takes far longer than its verification, so after a column's first
      * fault it runs only if the verification passes on other items than for the clean copy.
      */
-    private void tryRows(Run run, Path source, Path backup, List<Column> columns, int faultsPerColumn) {
+    private void tryRows(
+            Run run, Path source, Path backup, List<Column> columns, int faultsPerColumn) {
         Map<Column, Map<Bytes, Bytes>> clean = run.restore(source).orElseThrow();
         try (Database database = Database.open(backup.resolve("chain"));
                 Database rival = Database.open(writeRival(run).resolve("chain"))) {
             List<VerifiedItem> cleanItems = run.verify(database).orElseThrow();
             for (Column column : columns) {
                 List<Database.Row> rows = StoreRows.raw(database, column);
-                List<Database.Row> foreign = StoreRows.raw(rival, column).stream().filter(row -> !rows.contains(row)).toList();
+                List<Database.Row> foreign =
+                        StoreRows.raw(rival, column).stream()
+                                .filter(row -> !rows.contains(row))
+                                .toList();
                 for (int trial = 0; trial < faultsPerColumn; trial++) {
                     Change change = generate(run, rows, foreign);
                     Optional<Bytes> before = database.rows().get(column, change.key());
                     set(database, column, change.key(), change.value());
-                    if (trial == 0 || run.verify(database).filter(items -> !items.equals(cleanItems)).isPresent()) {
-                        String what = "%s, rule set %s: %s row %s of %s".formatted(run.shape, run.rules, change.fault(), change.key(), column);
+                    if (trial == 0
+                            || run.verify(database)
+                                    .filter(items -> !items.equals(cleanItems))
+                                    .isPresent()) {
+                        String what =
+                                "%s, rule set %s: %s row %s of %s"
+                                        .formatted(
+                                                run.shape,
+                                                run.rules,
+                                                change.fault(),
+                                                change.key(),
+                                                column);
                         // A further row of the journal can release the payments of earlier ones.
-                        Set<Column> mayShrink = before.isPresent() || column == Column.JOURNAL ? mayShrink(run, column) : Set.of();
-                        run.restore(source).ifPresent(found -> assertSame(run, what, found, clean, mayShrink));
+                        Set<Column> mayShrink =
+                                before.isPresent() || column == Column.JOURNAL
+                                        ? mayShrink(run, column)
+                                        : Set.of();
+                        run.restore(source)
+                                .ifPresent(found -> assertSame(run, what, found, clean, mayShrink));
                     }
                     set(database, column, change.key(), before);
                 }
@@ -334,7 +356,11 @@ class OneWrongItemTest {
     private static Change generate(Run run, List<Database.Row> rows, List<Database.Row> foreign) {
         Fault fault = rows.isEmpty() ? Fault.FOREIGN : run.any(FAULTS);
         Database.Row junk = new Database.Row(run.flipped(Hash.ZERO.bytes()), Bytes.EMPTY);
-        Database.Row row = run.any(fault != Fault.FOREIGN ? rows : foreign.isEmpty() ? List.of(junk) : foreign);
+        Database.Row row =
+                run.any(
+                        fault != Fault.FOREIGN
+                                ? rows
+                                : foreign.isEmpty() ? List.of(junk) : foreign);
         return new Change(
                 fault,
                 fault == Fault.ADDED ? run.flipped(row.key()) : row.key(),

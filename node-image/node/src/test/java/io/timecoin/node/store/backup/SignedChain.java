@@ -326,6 +326,17 @@ public final class SignedChain {
         return this;
     }
 
+    /** Adds a rewind block, as after a restore of the chain so far. */
+    SignedChain rewind() {
+        BlockTerms terms =
+                new BlockTerms(rules, Optional.empty(), Optional.of(head.timestamp() * 1_000));
+        append(
+                BlockBuilder.next(genesis, head, membership, terms, List.of(), 0),
+                0,
+                membership.set().members());
+        return this;
+    }
+
     private void next(Optional<Motion> motion, List<Transaction> spends) {
         if (!spends.isEmpty()) {
             makeFinal(spends);
@@ -347,9 +358,13 @@ public final class SignedChain {
                         .orElseThrow();
         head = head.after(block, changes);
         Hash utxo = head.utxo().digest();
+        Hash votingId =
+                round == RecoveryId.ROUND
+                        ? genesis.hash()
+                        : membership.branch().after(block).votingId(genesis.hash(), block.height());
         Bytes precommit =
                 SignedBytes.vote(
-                        genesis.hash(),
+                        votingId,
                         block.height(),
                         round,
                         VoteStep.PRECOMMIT,

@@ -180,6 +180,21 @@ class UnprovenBackupTest {
     }
 
     @Test
+    void aPrunedRewindBlockIsKeptAndWithoutItATrustedBlockProvesTheBranch() {
+        chain.activate(RuleSet.THIRD).rewind().pay(4).writeTo(data(), 6);
+        assertThat(Backup.assess(data(), chain.verifier(), Progress.NONE))
+                .isEqualTo(new Verdict.Verified(8));
+
+        Housework.loseChanges(data());
+        Backup.create(data(), backup(), chain.verifier(), Progress.NONE);
+        restore(chain.trusting(7));
+
+        try (ChainStore store = ChainStore.open(restored(), chain.identity())) {
+            assertThat(store.membership()).contains(chain.membership());
+        }
+    }
+
+    @Test
     void aPrunedRecoveryIsKeptAndMustBeAccepted() {
         chain.activate(RuleSet.THIRD).recover().pay(3).writeTo(data(), 5);
 

@@ -3,8 +3,6 @@ package io.timecoin.node.store.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.timecoin.node.store.codec.LedgerCodec;
-import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
@@ -12,6 +10,7 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
@@ -26,6 +25,7 @@ import io.timecoin.node.store.LedgerAnswers;
 import io.timecoin.node.store.MetaKeys;
 import io.timecoin.node.store.Progress;
 import io.timecoin.node.store.StoreSummary;
+import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
@@ -208,6 +208,40 @@ class VerifiedRestoreTest {
     }
 
     @Test
+    void aCertificateFromBeforeARecoveryMakesNoPendingPaymentFinal() {
+        Transaction payment = chain.makeFinal(chain.spend(chain.coin()));
+        chain.recover();
+
+        try (ChainStore store = writeAndRestore()) {
+            assertThat(store.ledger().certificate(payment.txid())).isEmpty();
+            assertThat(holder(store, payment)).contains(payment.txid());
+        }
+    }
+
+    @Test
+    void aCertificateFromBeforeARewindCountsOnlyForAPaymentInABlock() {
+        Utxo coin = chain.pay(1).coin();
+        Transaction dropped = chain.makeFinal(chain.spend(coin));
+        chain.rewind().add(new Write.Lock(chain.spend(coin), 1)).pay(1);
+
+        try (ChainStore store = writeAndRestore()) {
+            assertThat(store.membership()).contains(chain.membership());
+            assertThat(store.ledger().certificate(dropped.txid())).isEmpty();
+            assertThat(
+                            store.ledger()
+                                    .lock(coin.outpoint())
+                                    .orElseThrow()
+                                    .isContested(coin.outpoint()))
+                    .isTrue();
+            assertThat(
+                            store.ledger()
+                                    .certificate(
+                                            chain.block(1).block().transactions().getLast().txid()))
+                    .isPresent();
+        }
+    }
+
+    @Test
     void noCoinIsLockedForAStrangerOrWithoutAPayment() {
         Utxo stolen = chain.coin();
         Utxo frozen = chain.coin();
@@ -259,11 +293,16 @@ class VerifiedRestoreTest {
     @Test
     void theCertificateOfAPrunedBlockIsVerifiedToo() {
         CommitCertificate real = chain.pay(4).block(1).certificate();
-        CommitCertificate forged = new CommitCertificate(1, 0, Hash.fromHex("ab".repeat(32)), real.utxo(), real.signatures());
+        CommitCertificate forged =
+                new CommitCertificate(
+                        1, 0, Hash.fromHex("ab".repeat(32)), real.utxo(), real.signatures());
         chain.writeTo(data(), 3);
-        change(writes -> writes.put(Column.CERTIFICATES, StoreCodec.key(1), StoreCodec.ofCertificate(forged)));
+        change(writes ->
+                writes.put(
+                        Column.CERTIFICATES, StoreCodec.key(1), StoreCodec.ofCertificate(forged)));
 
-        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("block 1: the signature of");
+        assertThatThrownBy(() -> restore(chain.verifier()))
+                .hasMessageContaining("block 1: the signature of");
     }
 
     @Test
@@ -274,19 +313,30 @@ class VerifiedRestoreTest {
             spent = new ArrayList<>(store.ledger().spentBy(3));
         }
         Utxo real = spent.removeFirst();
-        spent.addFirst(Utxo.of(real.outpoint(), new TxOutput(real.value() + 1, real.scriptPubkey())));
+        spent.addFirst(
+                Utxo.of(real.outpoint(), new TxOutput(real.value() + 1, real.scriptPubkey())));
         change(writes -> writes.put(Column.UNDO, StoreCodec.key(3), LedgerCodec.undo(spent)));
 
-        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("the undo data does not match");
+        assertThatThrownBy(() -> restore(chain.verifier()))
+                .hasMessageContaining("the undo data does not match");
     }
 
     @Test
     void aCoinWithAnotherAddressThanItsScriptRefusesTheCopy() {
         Utxo real = chain.pay(1).coin();
         chain.writeTo(data(), 1);
-        change(writes -> CommitWriter.create(writes, List.of(new Utxo(real.outpoint(), real.value(), real.scriptPubkey(), "TIME0thief"))));
+        change(writes ->
+                CommitWriter.create(
+                        writes,
+                        List.of(
+                                new Utxo(
+                                        real.outpoint(),
+                                        real.value(),
+                                        real.scriptPubkey(),
+                                        "TIME0thief"))));
 
-        assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining("has another address than its script");
+        assertThatThrownBy(() -> restore(chain.verifier()))
+                .hasMessageContaining("has another address than its script");
     }
 
     @Test

@@ -86,7 +86,9 @@ public final class MembershipProof {
             return Optional.of("its height is not above that of the previous block");
         }
         Membership deciding = members.afterQuiet(certificate.height() - next);
-        Optional<String> fault = faultOfSigners(certificate, certificate.height(), deciding.set(), deciding.branch());
+        Optional<String> fault =
+                faultOfSigners(
+                        certificate, certificate.height(), deciding.set(), deciding.branch());
         if (fault.isEmpty()) {
             members = deciding.afterQuiet(1);
             next = certificate.height() + 1;
@@ -96,7 +98,11 @@ public final class MembershipProof {
 
     private Optional<String> faultOfCertificate(CertifiedBlock block, Membership deciding) {
         return block.certificate().block().equals(block.block().hash())
-                ? faultOfSigners(block.certificate(), block.height(), deciding.set(), deciding.branch().after(block.block()))
+                ? faultOfSigners(
+                        block.certificate(),
+                        block.height(),
+                        deciding.set(),
+                        deciding.branch().after(block.block()))
                 : Optional.of("its certificate is of another block");
     }
 
@@ -108,7 +114,8 @@ public final class MembershipProof {
         }
         // Only the choice of a leader needs the parent's hash.
         HeightContext context =
-                new HeightContext(branch.votingId(genesis.hash(), height), height, Hash.ZERO, voters);
+                new HeightContext(
+                        branch.votingId(genesis.hash(), height), height, Hash.ZERO, voters);
         return switch (new ConsensusVerifier(context, signatures).verify(certificate)) {
             case Verification.Ok<Verified<CommitCertificate>> _ -> Optional.empty();
             case Verification.Refused<Verified<CommitCertificate>>(_, String sentence) ->
