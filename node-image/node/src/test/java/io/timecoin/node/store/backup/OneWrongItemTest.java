@@ -109,11 +109,11 @@ class OneWrongItemTest {
             this.random = new Random(seed * 0x9e3779b97f4a7c15L);
             this.shape = shape;
             this.directory = folder.resolve(kind + seed);
-            // Three consecutive seeds have both store formats.
+            // The first two seeds have both store formats.
             this.rules =
                     shape == Shape.UNPROVEN
                             ? RuleSet.THIRD
-                            : RuleSet.values()[(int) ((seed + 2) % 3)];
+                            : RuleSet.of(1 + Math.floorMod(seed + 2, 3)).orElseThrow();
             if (shape != Shape.AT_GENESIS) {
                 chain.pay(random.nextInt(1, 3))
                         .activate(rules)
@@ -237,7 +237,7 @@ class OneWrongItemTest {
     }
 
     private static Shape shape(long seed) {
-        return Shape.values()[(int) (seed % Shape.values().length)];
+        return List.of(Shape.values()).get(Math.floorMod(seed, Shape.values().length));
     }
 
     @Test
@@ -409,7 +409,8 @@ class OneWrongItemTest {
             if (column == Column.CHANGES && run.shape == Shape.UNPROVEN) {
                 // Its rows only say which blocks to fetch and verify.
                 continue;
-            } else if (column == Column.LOCKS && mayShrink.contains(Column.PENDING)) {
+            }
+            if (column == Column.LOCKS && mayShrink.contains(Column.PENDING)) {
                 // A payment whose rival is gone holds the coin.
                 assertThat(expected.keySet()).as("%s: %s", what, column).containsAll(rows.keySet());
             } else if (mayShrink.contains(column)) {
