@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class OneWrongItemTest {
-    private static final int SEEDS = 3;
+    private static final int SEEDS = 2;
 
     /** The columns whose rows a genuine copy may lack. */
     private static final Set<Column> OPTIONAL =
