@@ -87,10 +87,14 @@ public final class MembershipBackfill {
     }
 
     private void request(ConnectionId peer, long height, List<SyncEffect> effects) {
-        asked.add(peer);
         unanswered.put(peer, height);
         effects.add(new SyncEffect.RequestBlocks(peer, height, height));
-        effects.add(new SyncEffect.Arm(new SyncTimer.ChangeRetryDue(), RETRY_AFTER));
+        // Arming it for each request would let a peer that keeps reconnecting postpone the retry
+        // for ever.
+        if (asked.isEmpty()) {
+            effects.add(new SyncEffect.Arm(new SyncTimer.ChangeRetryDue(), RETRY_AFTER));
+        }
+        asked.add(peer);
         await(settings.requestTimeout(), effects);
     }
 
@@ -100,7 +104,7 @@ public final class MembershipBackfill {
     }
 
     /**
-     * Handles an answer, also a late one, and returns whether it was to a request of this class.
+     * Handles an answer, also a late one, and returns whether only this class can have requested it.
      *
      * @param other the range that the node awaits from this peer otherwise
      */
@@ -113,16 +117,13 @@ public final class MembershipBackfill {
             return false;
         }
         CertifiedBlock block = blocks.getFirst();
-        if (!unanswered.remove(peer, block.height())) {
-            return other.filter(range -> range.start() == block.height()).isEmpty();
-        }
-        if (prove(block)) {
+        if (unanswered.remove(peer, block.height()) && prove(block)) {
             effects.add(new SyncEffect.StoreLostChange(block));
             lastSupplier = Optional.of(peer);
             asked.clear();
             isWaiting = false;
         }
-        return true;
+        return other.filter(range -> range.start() == block.height()).isEmpty();
     }
 
     /** A stored certificate also rules out a block of a dropped branch, or one that former voters have signed. */
