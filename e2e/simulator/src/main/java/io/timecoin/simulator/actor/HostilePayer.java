@@ -11,6 +11,7 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.core.state.BlockBudget;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
@@ -98,7 +99,7 @@ public final class HostilePayer {
         this.stranger = new StubWallet(network, "stranger");
         this.coins = new ArrayDeque<>(wallet.genesisCoins(COIN));
         this.smallCoins = new ArrayDeque<>(wallet.genesisCoins(SMALL_COIN));
-        this.blockBytes = new BlockBudget(network.blockInterval()).bytes();
+        this.blockBytes = new BlockBudget(network.blockInterval(), Capacity.DEFAULT).bytes();
         this.largeBytes = Math.min(maxBytes, blockBytes / PAYMENTS_PER_BLOCK);
     }
 

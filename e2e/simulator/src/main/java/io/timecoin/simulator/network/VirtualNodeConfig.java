@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.loop.TickLimits;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
@@ -63,6 +64,7 @@ public final class VirtualNodeConfig {
     private final Set<NodeId> endorsed = new TreeSet<>();
     private Optional<Runnable> signatureCounter = Optional.empty();
     private Slices slices = Slices.DEFAULT;
+    private Capacity capacity = Capacity.DEFAULT;
     private TickLimits tickLimits = TickLimits.DEFAULT;
     private Duration maxWakeDelay = Duration.ZERO;
     private String version = "1.0.0";
@@ -97,6 +99,10 @@ public final class VirtualNodeConfig {
 
     public void configure(RuleSettings settings) {
         rules = settings;
+    }
+
+    public void configure(Capacity limits) {
+        capacity = limits;
     }
 
     /** Varies what only speed may depend on: where a tick ends, which events share one, and how long work is sliced. */
@@ -190,6 +196,6 @@ public final class VirtualNodeConfig {
                         now.toEpochMilli(),
                         capabilities,
                         Optional.of(address));
-        return new NodeSettings(genesis, local, "", peers, Timeouts.DEFAULT, sync, rules, slices);
+        return new NodeSettings(genesis, local, "", peers, Timeouts.DEFAULT, sync, rules, slices, capacity);
     }
 }

@@ -14,7 +14,11 @@ import java.util.List;
 
 /** Selects the locked payments that return to the mempool at a start. The others stay on disk, where they are enforced and reported. */
 record StoredPayments(
-        FinalityChain chain, BufferedStore store, AbandonedPayments abandoned, DustAllowance dust) {
+        FinalityChain chain,
+        BufferedStore store,
+        Mempool mempool,
+        AbandonedPayments abandoned,
+        DustAllowance dust) {
     /** Returns the final payments and, as far as they fit, those that can still become final; parents first. */
     List<Transaction> load() {
         Selection live = new Selection();
@@ -59,14 +63,14 @@ record StoredPayments(
     }
 
     /** Takes transactions until the mempool is full. */
-    private static final class Selection {
+    private final class Selection {
         final List<Transaction> taken = new ArrayList<>();
         long bytes;
         boolean isComplete = true;
 
         void add(Transaction transaction) {
             bytes += Bincode.size(transaction);
-            isComplete &= Mempool.holdsAtStart(taken.size() + 1, bytes);
+            isComplete &= mempool.holdsAtStart(taken.size() + 1, bytes);
             if (isComplete) {
                 taken.add(transaction);
             }

@@ -35,6 +35,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.KeyState;
 import io.timecoin.node.finality.api.Standing;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -116,7 +117,7 @@ public final class UnconnectedNode {
 
         chain = new LocalChain(settings, keys, found, step);
         VoterActivity activity = new VoterActivity();
-        BlockBudget budget = new BlockBudget(Duration.ofSeconds(2));
+        BlockBudget budget = new BlockBudget(Duration.ofSeconds(2), Capacity.DEFAULT);
         PeerTable peers = new PeerTable(settings.peers(), settings.local(), keys, List.of());
         MessageRelay relay = new MessageRelay(own, chain, peers, step);
         finality =
@@ -176,7 +177,8 @@ public final class UnconnectedNode {
                 Timeouts.DEFAULT,
                 SyncSettings.DEFAULT,
                 RuleSettings.agreeingAfter(Duration.ofDays(1)),
-                Slices.DEFAULT);
+                Slices.DEFAULT,
+                Capacity.DEFAULT);
     }
 
     public Signer key(int number) {

@@ -24,6 +24,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -92,7 +93,13 @@ final class OneApprover {
     }
 
     Finality restarted(Slices slices) {
-        return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk, slices);
+        return new Finality(
+                new Chain(),
+                rules,
+                Optional.of(signers.getFirst()),
+                disk,
+                slices,
+                Capacity.DEFAULT);
     }
 
     FinalityChain chain() {

@@ -13,6 +13,7 @@ import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -123,7 +124,8 @@ final class SimulatedApprover implements FinalityChain {
                                     world.rules(),
                                     Optional.of(signer),
                                     disk,
-                                    Slices.DEFAULT));
+                                    Slices.DEFAULT,
+                                    Capacity.DEFAULT));
             take(new FinalityEvent.Started());
         }
     }

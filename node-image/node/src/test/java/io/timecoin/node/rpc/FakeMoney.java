@@ -22,6 +22,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -75,7 +76,8 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                             NetworkType.TESTNET, FakeNode.GENESIS.block().hash(), new Ed25519()),
                     Optional.empty(),
                     stored(),
-                    Slices.DEFAULT);
+                    Slices.DEFAULT,
+                    Capacity.DEFAULT);
 
     private FinalityStore stored() {
         store.certificates().put(COIN.txid(), certificate(COIN.txid()).orElseThrow());

@@ -2,8 +2,8 @@ package io.timecoin.node.core.state;
 
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.finality.api.Capacity;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,11 +13,8 @@ import java.util.List;
  * budget is constant. Otherwise it starts lower, grows when blocks commit quickly and shrinks when they are late.
  */
 public final class BlockBudget {
-    /** The minimum budget, which any machine commits in time: about 900 payments. */
-    static final long MIN_BYTES = 256 * 1024;
-
-    /** The bytes that any machine handles per second of the interval: {@link #MIN_BYTES} at two seconds. */
-    private static final long BYTES_PER_SECOND = MIN_BYTES / 2;
+    /** Any machine handles the lowest budget in an interval of this many seconds, and more in proportion. */
+    private static final int SECONDS_PER_LOWEST_BUDGET = 2;
 
     /** A block committed within the interval divided by this leaves room for one twice as large. */
     private static final int FAST_DIVISOR = 4;
@@ -29,17 +26,19 @@ public final class BlockBudget {
     private static final int LATE_DIVISOR = 10;
 
     private final Duration interval;
+    private final Capacity capacity;
     private final long floor;
     private long bytes;
 
     /** Creates the budget for a chain with this block interval. */
-    public BlockBudget(Duration interval) {
+    public BlockBudget(Duration interval, Capacity capacity) {
         this.interval = interval;
+        this.capacity = capacity;
         this.floor =
                 Math.clamp(
-                        BYTES_PER_SECOND * interval.toSeconds(),
-                        MIN_BYTES,
-                        BlockRules.MAX_BLOCK_BYTES);
+                        capacity.minBlockBytes() * interval.toSeconds() / SECONDS_PER_LOWEST_BUDGET,
+                        capacity.minBlockBytes(),
+                        capacity.maxBlockBytes());
         this.bytes = floor;
     }
 
@@ -56,7 +55,7 @@ public final class BlockBudget {
      */
     public long bytes(int round, Duration sinceSlot) {
         return isLate(sinceSlot)
-                ? Math.max(MIN_BYTES, bytes >> Math.min(round, Long.SIZE - 1))
+                ? Math.max(capacity.minBlockBytes(), bytes >> Math.min(round, Long.SIZE - 1))
                 : bytes;
     }
 
@@ -72,7 +71,8 @@ public final class BlockBudget {
         } else if (2 * blockBytes > bytes) {
             boolean quick = took.compareTo(interval.dividedBy(FAST_DIVISOR)) <= 0;
             // Grow after slower blocks too: under load no block is quick, however small.
-            bytes = Math.min(BlockRules.MAX_BLOCK_BYTES, bytes + (quick ? bytes : MIN_BYTES / 2));
+            long growth = quick ? bytes : capacity.minBlockBytes() / 2;
+            bytes = Math.min(capacity.maxBlockBytes(), bytes + growth);
         }
     }
 

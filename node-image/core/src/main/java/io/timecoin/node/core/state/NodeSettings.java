@@ -2,6 +2,7 @@ package io.timecoin.node.core.state;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.Timeouts;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.rules.RuleSettings;
@@ -23,7 +24,8 @@ public record NodeSettings(
         Timeouts timeouts,
         SyncSettings sync,
         RuleSettings rules,
-        Slices slices) {
+        Slices slices,
+        Capacity capacity) {
 
     public NodeSettings {
         timeouts = timeouts.atInterval(Duration.ofSeconds(genesis.blockIntervalSeconds()));

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.admission;
 
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.mempool.Mempool;
@@ -32,6 +33,9 @@ public final class LateBlockThrottle {
     /** Enough payments to learn how fast they become final. */
     private static final int MIN_WINDOW = 4;
 
+    /** No mempool holds more, so this window holds nothing back. */
+    private static final int MAX_WINDOW = Capacity.DEFAULT.mempoolTransactions();
+
     /** A payment that is not final by then may never be, so it stops counting. */
     private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -41,7 +45,7 @@ public final class LateBlockThrottle {
     private final FinalityChain chain;
     private final Mempool mempool;
     private final Step<FinalityEffect> step;
-    private int window = Mempool.MAX_TRANSACTIONS;
+    private int window = MAX_WINDOW;
     private long overloadedTicks;
     private Instant slowAt = Instant.MIN;
 
@@ -85,7 +89,7 @@ public final class LateBlockThrottle {
                 window = MIN_WINDOW;
             }
         }
-        if (window < Mempool.MAX_TRANSACTIONS && !isOverdueBy(lateness())) {
+        if (window < MAX_WINDOW && !isOverdueBy(lateness())) {
             widen(1);
         }
     }
@@ -95,7 +99,7 @@ public final class LateBlockThrottle {
     }
 
     private void widen(int payments) {
-        window = Math.min(window + payments, Mempool.MAX_TRANSACTIONS);
+        window = Math.min(window + payments, MAX_WINDOW);
     }
 
     private Duration lateness() {

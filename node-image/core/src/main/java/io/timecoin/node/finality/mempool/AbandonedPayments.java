@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.step.BoundedMap;
 import java.util.Collections;
 import java.util.Set;
@@ -12,7 +13,7 @@ import java.util.Set;
 public final class AbandonedPayments {
     /** A full mempool, about 5 MB of heap. Forgetting one costs another stay in the mempool. */
     private final Set<Hash> txids =
-            Collections.newSetFromMap(new BoundedMap<>(Mempool.MAX_TRANSACTIONS));
+            Collections.newSetFromMap(new BoundedMap<>(Capacity.DEFAULT.mempoolTransactions()));
 
     public void add(Hash txid) {
         txids.add(txid);

@@ -2,13 +2,13 @@ package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.Capacity;
 import io.timecoin.node.finality.api.MempoolSize;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -31,12 +31,6 @@ import org.jspecify.annotations.Nullable;
  * Transaction count and total bytes are bounded, and at the bound a newcomer evicts others by {@link Priority}.
  */
 public final class Mempool {
-    /** Maximum number of transactions, certified or not: half a minute at 1,500 per second. */
-    public static final int MAX_TRANSACTIONS = 50_000;
-
-    /** Maximum serialized bytes; heap use is about three times as much. */
-    static final long MAX_BYTES = 24_000_000;
-
     /**
      * Maximum number of mempool ancestors until long chains are enabled: release 1.0.0 rejects a transaction with more,
      * even if it is final (finality.md).
@@ -46,12 +40,10 @@ public final class Mempool {
     /** Number of blocks that certified transactions may fill before approvals pause (finality.md). */
     private static final int BUSY_BLOCKS = 2;
 
-    /** Lower bound of a block's byte budget; only a larger transaction can exceed the budget. */
-    private static final long LARGE_BYTES = 100_000;
-
     /** Size of a payment with one input and a change output. */
     private static final long TYPICAL_PAYMENT_BYTES = 284;
 
+    private final Capacity capacity;
     private final SequencedMap<Hash, PendingTransaction> all = new LinkedHashMap<>();
     private final Map<OutPoint, PendingTransaction> spenders = new LinkedHashMap<>();
     private final Map<Hash, Set<PendingTransaction>> children = new LinkedHashMap<>();
@@ -68,10 +60,14 @@ public final class Mempool {
 
     private record BlockLookup(Block block, List<Optional<PendingTransaction>> payments) {}
 
+    public Mempool(Capacity capacity) {
+        this.capacity = capacity;
+    }
+
     /** Whether a start can load this much, which allows for final transactions above the byte limit. */
-    public static boolean holdsAtStart(int transactions, long totalBytes) {
-        return transactions <= MAX_TRANSACTIONS
-                && totalBytes <= MAX_BYTES + (long) BUSY_BLOCKS * BlockRules.MAX_BLOCK_BYTES;
+    public boolean holdsAtStart(int transactions, long totalBytes) {
+        return transactions <= capacity.mempoolTransactions()
+                && totalBytes <= capacity.mempoolBytes() + BUSY_BLOCKS * capacity.maxBlockBytes();
     }
 
     public Optional<PendingTransaction> find(Hash txid) {
@@ -182,8 +178,8 @@ public final class Mempool {
         return fits(all.size(), bytes + transactionBytes) ? Optional.empty() : evictable.first();
     }
 
-    private static boolean fits(int others, long totalBytes) {
-        return others < MAX_TRANSACTIONS && totalBytes <= MAX_BYTES;
+    private boolean fits(int others, long totalBytes) {
+        return others < capacity.mempoolTransactions() && totalBytes <= capacity.mempoolBytes();
     }
 
     /** Returns the mempool transaction that spends an output. */
@@ -269,7 +265,8 @@ public final class Mempool {
         certified.put(pending.txid(), pending);
         uncertified.remove(pending.txid());
         certifiedBytes += pending.bytes();
-        if (pending.bytes() > LARGE_BYTES) {
+        // No smaller transaction can exceed a block's budget.
+        if (pending.bytes() > capacity.minBlockBytes()) {
             largeCertified.add(pending);
         }
         evictable.remove(pending);

@@ -11,6 +11,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.Capacity;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,10 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockBudgetTest {
+    private static final long MIN_BYTES = Capacity.DEFAULT.minBlockBytes();
     private static final Duration QUICK = Duration.ofMillis(100);
     private static final Duration LATE = Duration.ofMillis(700);
 
-    private final BlockBudget budget = new BlockBudget(Duration.ofSeconds(2));
+    private final BlockBudget budget = new BlockBudget(Duration.ofSeconds(2), Capacity.DEFAULT);
 
     @Test
     void fullBlocksThatAreDecidedQuicklyMakeRoomForLargerOnesUpToTheRuleOfTheChain() {
@@ -36,8 +38,7 @@ class BlockBudgetTest {
     void fullBlocksThatAreInTimeButNotQuickGrowSlowly() {
         budget.decided(budget.bytes(), 0, Duration.ofMillis(800));
 
-        assertThat(budget.bytes())
-                .isStrictlyBetween(BlockBudget.MIN_BYTES, 2 * BlockBudget.MIN_BYTES);
+        assertThat(budget.bytes()).isStrictlyBetween(MIN_BYTES, 2 * MIN_BYTES);
     }
 
     @Test
@@ -59,7 +60,7 @@ class BlockBudgetTest {
         for (int i = 0; i < 20; i++) {
             budget.decided(before, 1, LATE);
         }
-        assertThat(budget.bytes()).isEqualTo(BlockBudget.MIN_BYTES);
+        assertThat(budget.bytes()).isEqualTo(MIN_BYTES);
     }
 
     @Test
@@ -67,7 +68,7 @@ class BlockBudgetTest {
         budget.decided(budget.bytes(), 0, QUICK);
 
         assertThat(budget.bytes(1, LATE)).isEqualTo(budget.bytes() / 2);
-        assertThat(budget.bytes(1_000, LATE)).isEqualTo(BlockBudget.MIN_BYTES);
+        assertThat(budget.bytes(1_000, LATE)).isEqualTo(MIN_BYTES);
     }
 
     @ParameterizedTest
@@ -80,7 +81,8 @@ class BlockBudgetTest {
         "600, 4000000"
     })
     void theFirstBlockAfterAStartIsAsLargeAsTheIntervalAllows(int seconds, long bytes) {
-        assertThat(new BlockBudget(Duration.ofSeconds(seconds)).bytes()).isEqualTo(bytes);
+        assertThat(new BlockBudget(Duration.ofSeconds(seconds), Capacity.DEFAULT).bytes())
+                .isEqualTo(bytes);
     }
 
     @Test
@@ -99,11 +101,11 @@ class BlockBudgetTest {
 
     @Test
     void atTenMinutesRestartingLeadersCostNoCapacityAndOnlyALateHeightProposesLess() {
-        BlockBudget slow = new BlockBudget(Duration.ofMinutes(10));
+        BlockBudget slow = new BlockBudget(Duration.ofMinutes(10), Capacity.DEFAULT);
 
         assertThat(slow.bytes(3, Duration.ofSeconds(60))).isEqualTo(BlockRules.MAX_BLOCK_BYTES);
         assertThat(slow.bytes(3, Duration.ofSeconds(61))).isEqualTo(BlockRules.MAX_BLOCK_BYTES / 8);
-        slow.decided(BlockBudget.MIN_BYTES, 9, Duration.ofMinutes(9));
+        slow.decided(MIN_BYTES, 9, Duration.ofMinutes(9));
         assertThat(slow.bytes()).isEqualTo(BlockRules.MAX_BLOCK_BYTES);
     }
 }
