@@ -39,6 +39,23 @@ class MissedBlockTest {
         missAndFetchTheSecondBlock(node);
     }
 
+    @Test
+    void aVoterWithoutARecordAsksAgainForHeightsThatWereLost() {
+        VirtualNode node = network.node(0);
+        network.startAll();
+        network.run(SOON);
+        node.crash();
+        simulation.loseDisk(node);
+        network.conditions().drop(new MessageLoss(MessageLoss.Kind.DECISIONS, Set.of(node)));
+        network.start(node);
+        network.run(SOON);
+        assertThat(node.height()).isZero();
+
+        network.conditions().stopDropping();
+
+        network.await(SOON, () -> node.height() == 1, "it has the block");
+    }
+
     private void missAndFetchTheSecondBlock(VirtualNode node) {
         network.conditions().drop(new MessageLoss(MessageLoss.Kind.DECISIONS, Set.of(node)));
         network.time().sleep(INTERVAL);

@@ -196,6 +196,13 @@ public final class BlockSync {
         return peers.ids(_ -> true).stream().<SyncEffect>map(RequestStatus::new).toList();
     }
 
+    /** Requests the chain height of each voter that has not reported it. */
+    public List<SyncEffect> requestMissingStatuses() {
+        return peers.ids(peer -> peer.member() && !peer.chain().answered()).stream()
+                .<SyncEffect>map(RequestStatus::new)
+                .toList();
+    }
+
     /** Requests one peer's chain height, and another's the next time. Voters know best, if any is connected. */
     public List<SyncEffect> requestNextStatus() {
         List<ConnectionId> voters = peers.ids(SyncPeer::member);

@@ -200,9 +200,21 @@ public final class SyncDriver {
         }
     }
 
+    /** Asks again while a voter without a record lacks the heights of a quorum. It sends nothing else that would get it an answer. */
+    private void repeatUnansweredQueries() {
+        if (driver.abstention().needsQuorum()
+                && !sync.isQueryingHeights()
+                && !sync.hasQuorumResponded()
+                && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
+            polledAt = step.now();
+            perform(sync.requestMissingStatuses());
+        }
+    }
+
     /** Updates sync with the current height and reports progress. */
     public void recheck() {
         perform(sync.committed(chain.height()));
+        repeatUnansweredQueries();
         reportProgress();
     }
 
