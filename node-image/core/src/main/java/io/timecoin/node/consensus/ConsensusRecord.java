@@ -33,6 +33,11 @@ public record ConsensusRecord(
         votes = List.copyOf(votes);
     }
 
+    /** Returns the highest block that the key knew to be committed when it wrote this record. */
+    public long committedHeight() {
+        return step == ConsensusStep.COMMIT ? height : height - 1;
+    }
+
     /** Returns the record of a key that has signed nothing above this committed height. */
     public static ConsensusRecord committed(long height) {
         return new ConsensusRecord(

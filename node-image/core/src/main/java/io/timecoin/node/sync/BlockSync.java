@@ -28,7 +28,8 @@ import java.util.function.UnaryOperator;
  * a voter that lost its disk would otherwise mistake a stalled sync for the end of the chain.
  *
  * <p>A voter that has heard from a quorum takes its target height from voters only. Otherwise anybody could stop it
- * from voting by replaying a certificate from a branch that a rewind has dropped.
+ * from voting by replaying a certificate from a branch that a rewind has dropped. That does not apply while a repair has
+ * left it below its own votes: it cannot vote there, and only a full node may still have those blocks.
  *
  * <p>The voter set changes, so this node may know none of the signers of a peer's head. While no peer has proved a
  * greater height, it downloads one range at a time on such an unverified claim. Those blocks carry their own
@@ -50,6 +51,7 @@ public final class BlockSync {
     private final SyncPeers peers = new SyncPeers();
     private final BlockFetcher fetcher;
     private long head;
+    private long votesAbove;
     private long polls;
     private long proven;
     private long committed;
@@ -79,6 +81,11 @@ public final class BlockSync {
         this.backfill = backfill;
         this.changes = changes;
         this.fetcher = new BlockFetcher(settings, peers);
+    }
+
+    /** Records that the key's votes show it to have committed this height, so that it votes only above it. */
+    public void votesOnlyAbove(long height) {
+        votesAbove = height;
     }
 
     /** Starts the time-limited initial query of the peers' heights. */
@@ -276,9 +283,9 @@ public final class BlockSync {
         fetcher.deliver(backfill::next, block -> backfill.prepend(block, effects), effects);
         fetcher.deliver(() -> head + 1, this::append, effects);
         fetcher.dropUpTo(head);
+        boolean followsVoters = ownMember && hasQuorumResponded() && head >= votesAbove;
         List<PeerChain> targets =
-                (ownMember && hasQuorumResponded() ? peers.chainsOfMembers() : peers.chains())
-                        .toList();
+                (followsVoters ? peers.chainsOfMembers() : peers.chains()).toList();
         proven = targets.stream().mapToLong(PeerChain::proven).max().orElse(0);
         committed = targets.stream().mapToLong(PeerChain::committed).max().orElse(0);
         fetcher.requestNew(head, target(), effects);

@@ -47,6 +47,12 @@ class ConsensusRecordTest {
                                     context, 2, Optional.empty(), network.signers.getFirst())));
 
     @Test
+    void showsThatTheBlockBelowAnUndecidedHeightWasCommitted() {
+        assertThat(full.committedHeight()).isZero();
+        assertThat(ConsensusRecord.committed(5).committedHeight()).isEqualTo(5);
+    }
+
+    @Test
     void isReadAsItWasWritten() {
         ConsensusRecord empty =
                 new ConsensusRecord(

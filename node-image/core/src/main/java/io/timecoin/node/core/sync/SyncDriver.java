@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.commit.MembershipProof;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.core.consensus.ConsensusDriver;
 import io.timecoin.node.core.consensus.ConsensusRouter;
@@ -118,6 +119,7 @@ public final class SyncDriver {
                                         settings.genesis(),
                                         chain.transactionRules().verifier(),
                                         chain.recovery().reached())));
+        found.record().map(ConsensusRecord::committedHeight).ifPresent(sync::votesOnlyAbove);
     }
 
     public void start() {
