@@ -2,6 +2,9 @@ package io.timecoin.simulator.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.certificate.recovery.RecoveryRecord;
+import io.timecoin.node.certificate.recovery.RecoverySignature;
+import io.timecoin.simulator.actor.SurvivorGroup;
 import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +57,30 @@ class MissedBlockTest {
         network.conditions().stopDropping();
 
         network.await(SOON, () -> node.height() == 1, "it has the block");
+    }
+
+    @Test
+    void aRepairedSurvivorAsksAgainForHeightsThatWereLost() {
+        List<VirtualNode> survivors = network.nodes().subList(0, 2);
+        VirtualNode node = survivors.getFirst();
+        network.startAll();
+        network.run(SOON);
+        network.nodes().subList(2, 4).forEach(network::remove);
+        SurvivorGroup group = new SurvivorGroup(simulation, network, survivors);
+        RecoveryRecord record = group.declare();
+        List<RecoverySignature> signatures = group.sign(record);
+        survivors.forEach(survivor -> group.complete(survivor, record, signatures));
+        long recovered = node.height();
+        node.crash();
+        simulation.resetBlocks(node);
+        network.conditions().drop(new MessageLoss(MessageLoss.Kind.DECISIONS, Set.of(node)));
+        network.start(node);
+        network.run(Duration.ofSeconds(10));
+        assertThat(node.height()).isZero();
+
+        network.conditions().stopDropping();
+
+        network.await(SOON, () -> node.height() == recovered, "it has the blocks");
     }
 
     private void missAndFetchTheSecondBlock(VirtualNode node) {

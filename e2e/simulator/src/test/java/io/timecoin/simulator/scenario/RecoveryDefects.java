@@ -51,7 +51,7 @@ public final class RecoveryDefects {
                             "<init>",
                             new Defect.CallReturns("statement", Optional.empty()),
                             Scenario.LOST_VOTERS_RETURN,
-                            "votes after its statement"),
+                            "after its statement"),
                     new Defect(
                             "unconfigured record accepted",
                             TRACKER,

@@ -203,9 +203,9 @@ public final class BlockSync {
         return peers.ids(_ -> true).stream().<SyncEffect>map(RequestStatus::new).toList();
     }
 
-    /** Requests the chain height of each voter that has not reported it. */
+    /** Requests the chain height of each peer that has not reported it. */
     public List<SyncEffect> requestMissingStatuses() {
-        return peers.ids(peer -> peer.member() && !peer.chain().answered()).stream()
+        return peers.ids(peer -> !peer.chain().answered()).stream()
                 .<SyncEffect>map(RequestStatus::new)
                 .toList();
     }

@@ -202,11 +202,13 @@ public final class SyncDriver {
         }
     }
 
-    /** Asks again while a voter without a record lacks the heights of a quorum. It sends nothing else that would get it an answer. */
+    /** Asks again while the node waits for a quorum's heights or for a recovery. It then sends no votes that would get it an answer. */
     private void repeatUnansweredQueries() {
-        if (driver.abstention().needsQuorum()
+        boolean waits =
+                driver.suspended().isPresent()
+                        || (driver.abstention().needsQuorum() && !sync.hasQuorumResponded());
+        if (waits
                 && !sync.isQueryingHeights()
-                && !sync.hasQuorumResponded()
                 && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
             polledAt = step.now();
             perform(sync.requestMissingStatuses());
