@@ -3,6 +3,8 @@ package io.timecoin.simulator.actor;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** Makes masternodes join and leave at random, one at a time. */
@@ -13,19 +15,21 @@ public final class Churn {
     private final VirtualNetwork network;
     private final Random random;
     private final SimulatedRegistrar registrar;
-    private final int staying;
-    private VirtualNode changing;
+    private final List<VirtualNode> guests;
+    private Optional<VirtualNode> changing = Optional.empty();
     private boolean joins;
     private boolean stopped;
 
-    /** Creates churn in which the first {@code staying} nodes never leave. */
-    public Churn(VirtualNetwork network, Random random, SimulatedRegistrar registrar, int staying) {
-        this.staying = staying;
+    /** Creates churn in which only these nodes join and leave. */
+    public Churn(
+            VirtualNetwork network,
+            Random random,
+            SimulatedRegistrar registrar,
+            List<VirtualNode> guests) {
+        this.guests = List.copyOf(guests);
         this.network = network;
         this.random = random;
         this.registrar = registrar;
-        this.changing = network.node(0);
-        this.joins = true;
     }
 
     public void next() {
@@ -33,12 +37,13 @@ public final class Churn {
             return;
         }
         if (isDone()) {
-            changing = network.node(random.nextInt(staying, network.nodes().size()));
-            joins = !registrar.isMember(changing);
+            VirtualNode guest = guests.get(random.nextInt(0, guests.size()));
+            changing = Optional.of(guest);
+            joins = !registrar.isMember(guest);
             if (joins) {
-                registrar.join(changing);
+                registrar.join(guest);
             } else {
-                registrar.leave(changing);
+                registrar.leave(guest);
             }
         }
         network.after(Duration.ofMillis(random.nextInt(PAUSE_MILLIS)), this::next);
@@ -49,6 +54,6 @@ public final class Churn {
     }
 
     public boolean isDone() {
-        return registrar.isMember(changing) == joins;
+        return changing.map(guest -> registrar.isMember(guest) == joins).orElse(true);
     }
 }

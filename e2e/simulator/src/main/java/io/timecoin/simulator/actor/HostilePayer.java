@@ -199,7 +199,7 @@ public final class HostilePayer {
     }
 
     private void deliver(List<Transaction> rivals) {
-        for (int i = 0; i < rivals.size(); i++) {
+        for (int i = 0; i < Math.min(rivals.size(), network.nodes().size()); i++) {
             spender.submit(rivals.get(i), List.of(network.node(i)));
         }
     }
@@ -209,11 +209,7 @@ public final class HostilePayer {
         spender.submit(payment, network.nodes());
         for (VirtualNode to : network.up()) {
             VirtualNode from = network.node(random.nextInt(network.nodes().size()));
-            network.links()
-                    .connection(from, to)
-                    .ifPresent(connection ->
-                            network.links()
-                                    .send(from, connection, new TransactionBroadcast(payment)));
+            network.send(from, to, new TransactionBroadcast(payment));
         }
     }
 

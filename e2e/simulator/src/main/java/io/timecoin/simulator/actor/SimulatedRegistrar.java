@@ -80,7 +80,7 @@ public final class SimulatedRegistrar {
                                 MembershipRecord.join(
                                                 member,
                                                 wallet.address(),
-                                                network.genesis().hash(),
+                                                network.chainId(),
                                                 first,
                                                 node.signer())
                                         .toScript());
@@ -99,7 +99,7 @@ public final class SimulatedRegistrar {
                                         0,
                                         first ->
                                                 MembershipRecord.leave(
-                                                                network.genesis().hash(),
+                                                                network.chainId(),
                                                                 first,
                                                                 node.signer())
                                                         .toScript()));

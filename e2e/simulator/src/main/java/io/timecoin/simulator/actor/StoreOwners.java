@@ -1,6 +1,5 @@
 package io.timecoin.simulator.actor;
 
-import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -26,7 +25,7 @@ public final class StoreOwners {
     private final VirtualNode archive;
     private final List<VirtualDisk> backups = new ArrayList<>();
 
-    /** The backups that a whole network can continue from: of the archive, and newer than the last recovery. */
+    /** The backups that a whole network can continue from: of the archive, and newer than the last loss of a voter. */
     private final List<VirtualDisk> rewindable = new ArrayList<>();
 
     public StoreOwners(Simulation simulation, VirtualNetwork network, Random random) {
@@ -39,37 +38,44 @@ public final class StoreOwners {
     /** Takes a backup, which a running node allows. */
     public void backUp(VirtualNode node) {
         backups.add(node.disk().snapshot());
-        if (node == archive && hasEveryFinalPayment(node.disk())) {
+        if (node == archive) {
             rewindable.add(backups.getLast());
         }
     }
 
-    /** A node that has locked the rival of a final payment stores only its certificate, and a rewind to that backup can lose it (backups.md). */
-    private static boolean hasEveryFinalPayment(VirtualDisk disk) {
-        FinalityStore store = disk.load().finality();
-        return disk.certified().stream()
-                .allMatch(txid ->
-                        disk.transactions().contains(txid) || store.transaction(txid).isPresent());
+    /** Whether the archive has all the blocks that a repair would take from the node. It would also undo a rewind that is under way. */
+    public boolean mayRepair(VirtualNode node) {
+        return node != archive
+                && node.height() <= archive.height()
+                && !archive.disk().awaitsRewindBlock();
     }
 
-    /** Stops the node and replaces its blocks, unless the archive lacks some of them. Returns whether it did. */
-    public boolean repair(VirtualNode node) {
-        if (node == archive || node.height() > archive.height()) {
-            return false;
-        }
+    /** Stops the node and replaces its blocks in any way. */
+    public void repair(VirtualNode node) {
         backUp(any(network.nodes()));
-        VirtualDisk source = any(backups);
+        repair(node, any(List.of(Repair.values())), any(backups));
+    }
+
+    /** Stops the node and replaces its blocks with those of this copy. */
+    public void repair(VirtualNode node, VirtualDisk copy) {
+        repair(node, any(List.of(Repair.RESTORE, Repair.SNAPSHOT_IMPORT)), copy);
+    }
+
+    private void repair(VirtualNode node, Repair repair, VirtualDisk source) {
         node.crash();
-        switch (any(List.of(Repair.values()))) {
+        switch (repair) {
             case RESYNC -> simulation.resetBlocks(node);
             case RESTORE -> simulation.restore(node, source);
             case SNAPSHOT_IMPORT -> simulation.importSnapshot(node, source);
         }
-        return true;
     }
 
-    /** Stops all nodes, and restores one backup on each with {@code --rewind}. Some get a new volume first. */
-    public void rewind() {
+    /**
+     * Stops all nodes, and restores one backup on each with {@code --rewind}. Some get a new volume first.
+     *
+     * @param fullNodes are resynced instead, as the manual says
+     */
+    public void rewind(List<VirtualNode> fullNodes) {
         if (rewindable.isEmpty()) {
             backUp(archive);
             return;
@@ -77,14 +83,17 @@ public final class StoreOwners {
         VirtualDisk backup = any(rewindable);
         network.crashAll();
         network.nodes().stream().filter(_ -> random.nextInt(3) == 0).forEach(simulation::loseDisk);
-        simulation.rewind(network.nodes(), backup);
+        fullNodes.forEach(simulation::resetBlocks);
+        simulation.rewind(
+                network.nodes().stream().filter(node -> !fullNodes.contains(node)).toList(),
+                backup);
         backups.clear();
         rewindable.clear();
         network.startAll();
     }
 
-    /** A backup from before a recovery still serves a repair, but a rewind to it would need the lost voters. */
-    public void recovered() {
+    /** A backup from before voters were lost or switched off still serves a repair, but a rewind to it would need them. */
+    public void votersGone() {
         rewindable.clear();
     }
 

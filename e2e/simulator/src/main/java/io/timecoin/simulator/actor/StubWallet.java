@@ -9,7 +9,6 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -21,13 +20,13 @@ import java.util.List;
 
 /** Holds one actor's key, finds its genesis coins and signs its transactions. */
 final class StubWallet {
-    private final Genesis genesis;
+    private final VirtualNetwork network;
     private final Hash chainId;
     private final Signer owner;
 
     StubWallet(VirtualNetwork network, String name) {
-        this.genesis = network.genesis();
-        this.chainId = genesis.hash();
+        this.network = network;
+        this.chainId = network.chainId();
         this.owner = network.keys().signer(name);
     }
 
@@ -39,10 +38,7 @@ final class StubWallet {
 
     /** Returns the genesis coins of this value; each actor uses a different one. */
     List<Utxo> genesisCoins(long value) {
-        return genesis.changes().stream()
-                .map(UtxoChange::utxo)
-                .filter(utxo -> utxo.value() == value)
-                .toList();
+        return network.genesisCoins().stream().filter(utxo -> utxo.value() == value).toList();
     }
 
     PublicKey key() {

@@ -199,6 +199,10 @@ final class ApprovalChecker implements Checker {
                     "%s stores an invalid certificate of %s",
                     node,
                     certificate.txid());
+            if (history.voided().taint(certificate, node.signer().publicKey())) {
+                // It makes nothing final. NoticeChecker sees whether the node says otherwise.
+                return;
+            }
             // It may hold approvals that were never sent by themselves.
             payments.find(certificate.txid())
                     .ifPresent(payment ->

@@ -161,6 +161,21 @@ final class ChainChecker implements Checker {
                 node,
                 block.height());
         check(commit.block().certificate());
+        checkBranch(node, commit.block().certificate());
+    }
+
+    /** A node can count its own precommit before it has stored or sent it. */
+    private void checkBranch(VirtualNode node, CommitCertificate certificate) {
+        for (CommitSignature signed : certificate.signatures()) {
+            if (signed.voter().equals(node.signer().publicKey())) {
+                history.voided().votedAgain(signed.signature());
+            }
+            require(
+                    !history.voided().contains(signed.signature()),
+                    "%s commits block %d with a precommit of a dropped branch",
+                    node,
+                    certificate.height());
+        }
     }
 
     /** Checks that the members share the reward and the fees. */

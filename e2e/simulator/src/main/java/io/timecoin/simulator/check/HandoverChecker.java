@@ -8,12 +8,15 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.simulator.history.DecidedChain;
 import io.timecoin.simulator.history.KeyHistory;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.history.PaymentHistory;
+import io.timecoin.simulator.history.Quorums;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.HashMap;
@@ -39,6 +42,11 @@ final class HandoverChecker implements Checker {
     /** What each running node has locked up to the effect that is being checked. Its disk holds the rest of that batch too. */
     private final Map<VirtualNode, Set<Hash>> locked = new HashMap<>();
 
+    /** The keys that have reported on each set, and those of them that had taken it over. */
+    private final Map<Long, Set<PublicKey>> reporters = new HashMap<>();
+
+    private final Map<Long, Set<PublicKey>> handingOn = new HashMap<>();
+
     HandoverChecker(NetworkHistory history, StatementChecker statements) {
         this.history = history;
         this.chain = history.chain();
@@ -60,8 +68,22 @@ final class HandoverChecker implements Checker {
         }
     }
 
+    /** Reports on the sets that ended on the dropped branch complete no takeover on the new one. */
+    @Override
+    public void rewound(long height) {
+        reporters.keySet().removeIf(set -> set >= chain.setAfter(height));
+        handingOn.keySet().retainAll(reporters.keySet());
+    }
+
     @Override
     public void made(VirtualNode node, NodeEffect effect) {
+        if (effect instanceof NodeAction.Send(_, LockReports part)
+                && part.voter().equals(node.signer().publicKey())) {
+            reporters.computeIfAbsent(part.set(), _ -> new HashSet<>()).add(part.voter());
+            if (part.takenOver().isPresent()) {
+                handingOn.computeIfAbsent(part.set(), _ -> new HashSet<>()).add(part.voter());
+            }
+        }
         if (!history.isChecked(node)) {
             return;
         }
@@ -69,6 +91,7 @@ final class HandoverChecker implements Checker {
             case Write.Lock(Transaction payment, _) -> lockedBy(node).add(payment.txid());
             case Write.Adopted(long set) -> {
                 checkLocks(node, set);
+                checkReporters(node, set);
                 checkWaiting(node, set);
             }
             case NodeAction.Send(_, LockReports part)
@@ -119,6 +142,30 @@ final class HandoverChecker implements Checker {
                             "%s reports on set %d without %s"
                                     .formatted(report.author(), report.set(), payment.txid()));
                 });
+    }
+
+    /** A takeover needs the reports of an honest voter of every quorum, or of an honest later voter that has completed it. */
+    private void checkReporters(VirtualNode node, long set) {
+        if (chain.isRecovered(set)) {
+            return;
+        }
+        long ended = set - 1;
+        Set<PublicKey> reported = new HashSet<>(reporters.getOrDefault(ended, Set.of()));
+        reported.add(node.signer().publicKey());
+        MemberSet voters = chain.votersOf(ended).orElseThrow();
+        int needed = Quorums.tolerated(voters) + voters.size() - Quorums.of(voters) + 1;
+        require(
+                history.quorums().mayHave(reported, voters, needed) || isHandedOn(ended),
+                "%s completes the lock handover to set %d, although too few voters have reported on this branch",
+                node,
+                set);
+    }
+
+    private boolean isHandedOn(long ended) {
+        Set<PublicKey> keys = handingOn.getOrDefault(ended, Set.of());
+        return chain.votersAfter(ended).stream()
+                .anyMatch(voters ->
+                        history.quorums().mayHave(keys, voters, Quorums.tolerated(voters) + 1));
     }
 
     /** After a takeover, each input of a payment that an earlier set may have made final is locked for it, or contested. */

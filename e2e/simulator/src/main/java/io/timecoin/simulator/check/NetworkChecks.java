@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.NetworkObserver;
+import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.List;
 
@@ -79,8 +80,17 @@ final class NetworkChecks {
         history.forgetVotes(node);
     }
 
-    void rewindTo(long height) {
-        history.rewindTo(height);
+    NetworkHistory history() {
+        return history;
+    }
+
+    void checkFinalPaymentsOf(VirtualNode node) {
+        notices.checkMempool(node);
+    }
+
+    void rewindTo(VirtualDisk backup, List<VirtualNode> restored) {
+        long height = backup.head().height();
+        history.rewindTo(backup, restored);
         notices.rewind();
         abstentions.rewind();
         endorsements.rewindTo(height, history.chain().votersAt(height + 1));

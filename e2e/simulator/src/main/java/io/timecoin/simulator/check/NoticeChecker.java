@@ -6,17 +6,21 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityNotice;
+import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what a node tells its clients about payments: final only with a certificate, never for two rivals, and pending only until a block. */
+/** Checks what a node tells its clients about payments: final only with a certificate that counts, never for two rivals, and pending only until a block. */
 final class NoticeChecker implements Checker {
     private final NetworkHistory history;
     private final Map<OutPoint, Hash> finalSpends = new HashMap<>();
@@ -36,6 +40,21 @@ final class NoticeChecker implements Checker {
     @Override
     public void started(VirtualNode node) {
         confirmed.remove(node);
+    }
+
+    /** A start announces nothing, and a query finds the final payments that it has loaded. */
+    @Override
+    public void stepped(
+            VirtualNode node, NodeEvent event, List<NodeEffect> effects, Duration uptime) {
+        if (event instanceof NodeEvent.Started) {
+            checkMempool(node);
+        }
+    }
+
+    void checkMempool(VirtualNode node) {
+        node.core().finality().contents().pending().stream()
+                .filter(PendingView::isFinal)
+                .forEach(pending -> calledFinal(node, pending.transaction()));
     }
 
     @Override
@@ -61,19 +80,55 @@ final class NoticeChecker implements Checker {
         }
         Set<Hash> inBlocks = confirmed.computeIfAbsent(node, _ -> new HashSet<>());
         switch (notice) {
-            case FinalityNotice.Accepted(Transaction payment) ->
-                    require(
-                            !inBlocks.contains(payment.txid()),
-                            "%s admits %s again after its block",
-                            node,
-                            payment.txid());
+            case FinalityNotice.Accepted(Transaction payment) -> {
+                require(
+                        !inBlocks.contains(payment.txid()),
+                        "%s admits %s again after its block",
+                        node,
+                        payment.txid());
+                // With the certificate of an ended set, it is final without a further notice.
+                node.core()
+                        .finality()
+                        .contents()
+                        .pending(payment.txid())
+                        .filter(PendingView::isFinal)
+                        .ifPresent(_ -> calledFinal(node, payment));
+            }
             case FinalityNotice.Confirmed(Transaction payment, _) -> {
                 inBlocks.add(payment.txid());
                 checkFinal(node, payment);
             }
-            case FinalityNotice.Finalized(Transaction payment, _, _) -> checkFinal(node, payment);
+            case FinalityNotice.Finalized(Transaction payment, _, _) -> {
+                if (calledFinal(node, payment)) {
+                    checkFinal(node, payment);
+                }
+            }
             case FinalityNotice.Dropped _, FinalityNotice.OutputChanged _ -> {}
         }
+    }
+
+    /** Returns whether the claim binds, as all do but that of a node that has yet to learn of a rewind. */
+    private boolean calledFinal(VirtualNode node, Transaction payment) {
+        if (!history.isChecked(node)) {
+            return true;
+        }
+        if (node.core()
+                .finality()
+                .contents()
+                .certificate(payment.txid())
+                .filter(held -> history.voided().taint(held, node.signer().publicKey()))
+                .isPresent()) {
+            require(
+                    history.mayMissRewind(node),
+                    "%s calls %s final on approvals of a dropped branch or of former voters' keys",
+                    node,
+                    payment.txid());
+            return false;
+        }
+        if (!node.isByzantine()) {
+            history.finals().calledFinal(node, payment.txid());
+        }
+        return true;
     }
 
     private void checkFinal(VirtualNode node, Transaction payment) {

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.ByzantineApprover;
 import io.timecoin.simulator.network.ByzantineLeader;
 import io.timecoin.simulator.network.ByzantineVoter;
@@ -26,6 +27,9 @@ public final class Simulation {
     private final Random random;
     private final List<NetworkObserver> observers;
     private final List<NetworkChecks> checks = new ArrayList<>();
+
+    /** The observers of the newest network. */
+    private List<NetworkObserver> watching = new ArrayList<>();
 
     /**
      * Creates a run.
@@ -71,7 +75,7 @@ public final class Simulation {
             Duration blockInterval,
             AdmissionRule admission,
             List<Genesis.Allocation> coins) {
-        List<NetworkObserver> watching = new ArrayList<>();
+        watching = new ArrayList<>();
         VirtualNetwork network =
                 new VirtualNetwork(
                         size,
@@ -84,6 +88,21 @@ public final class Simulation {
         watching.addAll(checks.getLast().all());
         watching.addAll(observers);
         return network;
+    }
+
+    /** Lets an actor watch the newest network, after the checkers. */
+    public void observe(NetworkObserver actor) {
+        watching.add(actor);
+    }
+
+    /** Returns what the newest network has decided and signed. */
+    public NetworkHistory history() {
+        return checks.getLast().history();
+    }
+
+    /** Checks each payment that a running node would call final if it were asked now. */
+    public void checkFinalPaymentsOf(VirtualNode node) {
+        checks.getLast().checkFinalPaymentsOf(node);
     }
 
     /** Stops checking what this node signs, because it shares its key or runs on a disk snapshot. */
@@ -131,14 +150,15 @@ public final class Simulation {
         reached(repair);
     }
 
-    /** Continues the chain from a backup on these stopped nodes. That excuses all that any key has signed so far. */
+    /** Continues the chain from a backup on these stopped nodes. That excuses and voids all that any key has signed since. */
     public void rewind(List<VirtualNode> nodes, VirtualDisk backup) {
         for (VirtualNode node : nodes) {
             node.disk().restore(backup);
             node.disk().rewind();
             checks.getLast().repaired(node);
         }
-        checks.getLast().rewindTo(backup.head().height());
+        checks.getLast().rewindTo(backup, nodes);
+        watching.forEach(observer -> observer.rewound(backup.head().height()));
         reached(Situation.REWIND);
     }
 

@@ -30,6 +30,21 @@ public enum Situation {
     LATE_RIVAL,
     /** Ordinary payments become final in time after every move of a hostile payer. */
     PAYMENTS_UNDER_ATTACK,
+    /** A node refuses a payment, because final ones fill the next blocks. */
+    BACKLOG,
+    /** A full mempool drops a payment for another. */
+    EVICTION,
+    /** A faulty voter has completed a quorum for one node alone. */
+    LONE_CERTIFICATE,
+    /** A fault strikes within one block of a change of the voters or rules, or of the end of an abstention. */
+    FAULT_AT_BOUNDARY,
+    /** A repair takes a node back to within one block of a height that a rule compares. */
+    REPAIR_TO_BOUNDARY,
+    SEVERAL_REPAIRS,
+    THREE_VOTERS,
+    FOUNDER_SWITCHED_OFF,
+    CERTIFICATE_OF_FORMER_VOTERS,
+    REPLAY_OF_DROPPED_BRANCH,
     /** A voter stops because the others have granted it. */
     GRACEFUL_STOP,
     RESYNC,

@@ -9,7 +9,10 @@ import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.finality.api.BusyCause;
+import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerReport;
@@ -56,6 +59,9 @@ public final class SituationCounter implements NetworkObserver {
     public void started(VirtualNode node) {
         if (node.height() == 0 && hadBlocks.remove(node)) {
             count(Situation.LOST_DISK);
+        }
+        if (node.disk().membership().set().size() == Membership.LEAST) {
+            count(Situation.THREE_VOTERS);
         }
     }
 
@@ -109,6 +115,12 @@ public final class SituationCounter implements NetworkObserver {
             case Write.DeleteReported(Hash txid, _)
                     when progress.isInTakeoverSlice && progress.unwritten.contains(txid) ->
                     count(Situation.TAKEOVER_OF_UNWRITTEN_PAYMENT);
+            case NodeAction.Answer(_, var outcome)
+                    when outcome.equals(BusyCause.BACKLOG.refusal()) ->
+                    count(Situation.BACKLOG);
+            case NodeAction.Notify(FinalityNotice.Dropped(_, String reason))
+                    when reason.startsWith("the mempool is full") ->
+                    count(Situation.EVICTION);
             case NodeReport.SyncStarted _ -> progress.isSyncing = true;
             case NodeReport.SyncFinished _ -> progress.isSyncing = false;
             case NodeReport.Peers(PeerReport.DuplicateResolved _) when progress.isSyncing ->

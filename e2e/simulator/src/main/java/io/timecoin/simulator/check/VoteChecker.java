@@ -61,6 +61,13 @@ final class VoteChecker implements Checker {
         return proposers.contains(node);
     }
 
+    /** Proposals and prevotes of the dropped branch justify no vote on the new one. */
+    @Override
+    public void rewound(long height) {
+        proposed.removeIf(choice -> choice.height() > height);
+        prevoters.keySet().removeIf(choice -> choice.height() > height);
+    }
+
     @Override
     public void performed(VirtualNode node, NodeEffect effect) {
         if (effect instanceof Write.SaveRecord(Bytes bytes)) {
@@ -130,6 +137,7 @@ final class VoteChecker implements Checker {
                                     new Choice(position.height(), position.round(), block)));
         }
         key.signed(position, signed.signature());
+        history.voided().votedAgain(signed.signature());
         signed.block().ifPresent(block -> record(node, position, block));
     }
 

@@ -108,12 +108,7 @@ final class ConsensusForger {
                 yield List.of(
                         new CertifiedBlocks(
                                 range.stream()
-                                        .map(data ->
-                                                data.equals(wrong)
-                                                        ? new CertifiedBlockData(
-                                                                data.block(),
-                                                                spoiled(data.certificate()))
-                                                        : data)
+                                        .map(data -> data.equals(wrong) ? spoiled(data) : data)
                                         .toList()));
             }
             case Message _ -> List.of(honest);
@@ -292,6 +287,30 @@ final class ConsensusForger {
         Signature signature =
                 signer.sign(SignedBytes.vote(chainId, height, round, phase, block, utxo));
         return new Vote(height, round, phase, block, utxo, signer.publicKey(), signature);
+    }
+
+    /** Spoils the certificate, or one transaction in any position. The block's hash covers only its header, and stays the same. */
+    private CertifiedBlockData spoiled(CertifiedBlockData honest) {
+        if (forgeries.oneIn(2)) {
+            return new CertifiedBlockData(honest.block(), spoiled(honest.certificate()));
+        }
+        Block block = honest.block();
+        List<Transaction> transactions = new ArrayList<>(block.transactions());
+        int position = forgeries.random().nextInt(transactions.size());
+        Transaction right = transactions.remove(position);
+        if (forgeries.oneIn(2)) {
+            transactions.add(
+                    position,
+                    new Transaction(
+                            right.version(),
+                            right.inputs(),
+                            right.outputs(),
+                            right.lockTime(),
+                            right.timestamp() + 1));
+        }
+        return new CertifiedBlockData(
+                new Block(block.header(), transactions, block.masternodeRewards()),
+                honest.certificate());
     }
 
     private BlockCommit spoiled(BlockCommit honest) {

@@ -106,6 +106,13 @@ public final class FaultInjector {
         lose(new MessageLoss(kinds[random.nextInt(kinds.length)], some()), anyDuration());
     }
 
+    /** Keeps these nodes from hearing of further blocks for a while. They stay connected, and exchange payments. */
+    public void withholdBlocks(Set<VirtualNode> nodes) {
+        Duration duration = anyDuration();
+        lose(new MessageLoss(MessageLoss.Kind.DECISIONS, nodes), duration);
+        lose(new MessageLoss(MessageLoss.Kind.BLOCKS, nodes), duration);
+    }
+
     /** Lasts for a block and some of its rounds. Meanwhile nodes restart, with the locks that they have by then. */
     public void splitVotes(VirtualNode restarted) {
         if (losses.stream().noneMatch(SplitVotes.class::isInstance)) {
@@ -202,6 +209,18 @@ public final class FaultInjector {
         return network.nodes().stream()
                 .filter(_ -> random.nextBoolean())
                 .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Returns the node alone, or with about half of the others, or all nodes. */
+    public Set<VirtualNode> aloneOrWithOthers(VirtualNode node) {
+        Set<VirtualNode> nodes =
+                switch (random.nextInt(3)) {
+                    case 0 -> some();
+                    case 1 -> new HashSet<>(network.nodes());
+                    default -> new HashSet<>();
+                };
+        nodes.add(node);
+        return nodes;
     }
 
     private Duration anyDuration() {

@@ -1,5 +1,6 @@
 package io.timecoin.simulator.generator;
 
+import io.timecoin.node.masternode.Membership;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Random;
@@ -25,7 +26,15 @@ public enum Feature {
     PRUNING(40),
     LARGE_PAYMENTS(25),
     BURSTS(40),
+    /** Block budgets and mempools hold only a few payments, and bursts exceed them. */
+    OVERLOAD(30),
     DOUBLE_SPENDS(30),
+    /** A faulty voter completes a quorum for one node alone, which then has a {@link Mishaps mishap}. */
+    LONE_CERTIFICATES(30),
+    /** See {@link Boundaries}. */
+    BOUNDARIES(35),
+    /** A node that never votes, such as a shop's. */
+    FULL_NODE(25),
     /** See {@code RivalPayer}. */
     RIVALS(75),
     /** See {@code HostilePayer}. */
@@ -34,17 +43,27 @@ public enum Feature {
     LIAR(25),
     /** That voter does everything nearly right. */
     FORGER(40),
+    /** Guests join and leave. */
     MEMBERSHIP_CHANGES(60),
+    /** Newcomers replace the founders, who are switched off. */
+    TURNOVER(25),
+    /** Somebody signs with the keys of those founders. */
+    FORMER_KEYS(60),
     RULE_SET_3(50),
     GRACEFUL_STOPS(35),
     /** One node knows no coordinated shutdown: it grants nothing, and answers with its height. */
     EARLIER_RELEASE(15),
-    /** Resync, restore and snapshot import. */
+    /** Resync, restore and snapshot import, of one node or of several at once. */
     REPAIRS(40),
     REWIND(20),
+    /** A full node or a voter shows what was signed on the branch that a rewind has dropped. */
+    REPLAYS(70),
     RECOVERY(30),
     /** Ten minutes, an hour or a day without a payment. */
     QUIET_STRETCHES(25);
+
+    /** The features in which one voter is faulty. */
+    private static final Set<Feature> FAULTY_VOTER = Set.of(LIAR, FORGER, LONE_CERTIFICATES);
 
     private final int percent;
 
@@ -52,16 +71,41 @@ public enum Feature {
         this.percent = percent;
     }
 
-    /** Picks the features of a run. */
-    public static Set<Feature> pick(Random random) {
+    /** Picks the features of a run that begins with this many voters. */
+    public static Set<Feature> pick(Random random, int voters) {
         Set<Feature> features = EnumSet.noneOf(Feature.class);
         Arrays.stream(values())
                 .filter(feature -> random.nextInt(100) < feature.percent)
                 .forEach(features::add);
-        if (features.contains(LIAR) || features.contains(FORGER)) {
-            // A faulty voter would keep the dropped blocks, which the manual rules out.
+        // Three voters tolerate no faulty one, and one that outlives a rewind would keep the
+        // dropped blocks, which the manual rules out.
+        if (voters == Membership.LEAST || (features.contains(REWIND) && random.nextBoolean())) {
+            features.removeAll(FAULTY_VOTER);
+        }
+        if (hasFaultyVoter(features)) {
             features.remove(REWIND);
         }
+        if (!features.contains(REWIND)) {
+            features.remove(REPLAYS);
+        } else if (features.contains(REPLAYS)) {
+            features.add(FULL_NODE);
+        }
+        if (!features.contains(TURNOVER)) {
+            features.remove(FORMER_KEYS);
+        } else if (features.contains(REWIND)) {
+            // A rewind can undo a newcomer's seat and not the founder's departure, which leaves too
+            // few voters for a faulty one.
+            features.remove(LOST_DISK);
+        }
+        if (features.contains(HOSTILE_PAYER)) {
+            // What its victim is promised depends on the real limits.
+            features.remove(OVERLOAD);
+        }
         return features;
+    }
+
+    /** Whether one voter of a run with these features is faulty. */
+    public static boolean hasFaultyVoter(Set<Feature> features) {
+        return FAULTY_VOTER.stream().anyMatch(features::contains);
     }
 }

@@ -21,29 +21,32 @@ import java.util.stream.Collectors;
 
 /** Does to the nodes of a generated run what their owners can do, within what the manual allows. */
 public final class Owners {
-    /** The one node that may lose its disk. */
-    private static final int FORGETFUL = 2;
-
     private final Simulation simulation;
     private final VirtualNetwork network;
     private final Random random;
     private final FaultInjector faults;
+    private final Roles roles;
     private final StoreOwners stores;
     private Optional<VirtualDisk> diskSnapshot = Optional.empty();
     private boolean hasLostDisk;
 
     public Owners(
-            Simulation simulation, VirtualNetwork network, Random random, FaultInjector faults) {
+            Simulation simulation,
+            VirtualNetwork network,
+            Random random,
+            FaultInjector faults,
+            Roles roles) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
         this.faults = faults;
+        this.roles = roles;
         this.stores = new StoreOwners(simulation, network, random);
     }
 
     /** Asks one node to stop, or many at once, and starts each again later. */
     public void stopGracefully(VirtualNode one) {
-        Set<VirtualNode> asked = random.nextBoolean() ? Set.of(one) : faults.some();
+        Set<VirtualNode> asked = faults.aloneOrWithOthers(one);
         network.up().stream().filter(asked::contains).forEach(this::stop);
     }
 
@@ -70,21 +73,53 @@ public final class Owners {
         }
     }
 
-    /** Repairs the node's store. People do that when things are broken, so it may reach no up-to-date voter afterwards. */
-    public void repair(VirtualNode node) {
-        if (stores.repair(node)) {
-            if (random.nextBoolean()) {
-                faults.isolate(node);
-            }
-            network.start(node);
+    /** Repairs these nodes at once. People do that when things are broken, so one may reach no up-to-date voter afterwards. */
+    public void repair(Set<VirtualNode> nodes) {
+        List<VirtualNode> repaired = repairable(nodes);
+        repaired.forEach(stores::repair);
+        if (!repaired.isEmpty() && random.nextBoolean()) {
+            faults.isolate(repaired.getFirst());
         }
+        start(repaired);
+    }
+
+    /** Repairs these nodes from one copy. Returns whether the manual allowed that for any. */
+    public boolean repair(Set<VirtualNode> nodes, VirtualDisk copy) {
+        List<VirtualNode> repaired = repairable(nodes);
+        repaired.forEach(node -> stores.repair(node, copy));
+        start(repaired);
+        return !repaired.isEmpty();
+    }
+
+    private List<VirtualNode> repairable(Set<VirtualNode> nodes) {
+        return network.nodes().stream().filter(nodes::contains).filter(stores::mayRepair).toList();
+    }
+
+    private void start(List<VirtualNode> repaired) {
+        repaired.forEach(network::start);
+        if (repaired.size() > 1) {
+            simulation.reached(Situation.SEVERAL_REPAIRS);
+        }
+    }
+
+    /** Takes a backup that a later repair or rewind may use. */
+    public void backUp() {
+        stores.backUp(roles.archive());
+    }
+
+    /** Notes that a founder is gone for good. */
+    public void founderGone() {
+        stores.votersGone();
+        simulation.reached(Situation.FOUNDER_SWITCHED_OFF);
     }
 
     /** A node that has lost its disk counts as faulty, so the voters must tolerate it beside any liar. */
     public void loseDisk() {
-        VirtualNode node = network.node(FORGETFUL);
-        long liars = network.nodes().stream().filter(VirtualNode::isByzantine).count();
-        if (Math.min(network.genesis().memberSet().faulty(), network.members().faulty()) <= liars) {
+        VirtualNode node = roles.forgetful();
+        long liars = roles.liar().isByzantine() ? 1 : 0;
+        if (!network.nodes().contains(node)
+                || Math.min(network.genesis().memberSet().faulty(), network.members().faulty())
+                        <= liars) {
             return;
         }
         hasLostDisk = true;
@@ -100,9 +135,9 @@ public final class Owners {
         network.start(node);
     }
 
-    public void rewind() {
+    public void rewind(List<VirtualNode> fullNodes) {
         diskSnapshot = Optional.empty();
-        stores.rewind();
+        stores.rewind(fullNodes);
     }
 
     /** Some voters are lost as they are, in the middle of whatever faults there are. The rest recover, and the lost return as followers. */
@@ -115,7 +150,7 @@ public final class Owners {
                 network.nodes().stream()
                         .filter(node ->
                                 voters.contains(node.signer().publicKey()) && !node.isByzantine())
-                        .filter(node -> !hasLostDisk || node != network.node(FORGETFUL))
+                        .filter(node -> !hasLostDisk || node != roles.forgetful())
                         .collect(Collectors.toCollection(ArrayList::new));
         if (honest.size() < voters.honestWitness()) {
             return;
@@ -145,9 +180,9 @@ public final class Owners {
         plan.ifPresent(completed -> {
             network.await(
                     Duration.ofMinutes(2),
-                    () -> network.node(0).height() >= completed.id().height(),
+                    () -> roles.archive().height() >= completed.id().height(),
                     "a lost voter follows the recovery");
-            stores.recovered();
+            stores.votersGone();
         });
     }
 }

@@ -21,6 +21,12 @@ public final class TimeLapse {
     /** A stretch is at most this many blocks, which the nodes decide when they wake. */
     private static final int MAX_BLOCKS = 150;
 
+    /** The same for a stretch that a run may have several times. */
+    private static final int FEW_BLOCKS = 40;
+
+    /** Each node looks for expired payments every two seconds. */
+    private static final Duration UNTIL_EXPIRED = Duration.ofSeconds(3);
+
     private record Stretch(Duration length, Situation situation) {}
 
     private static final List<Stretch> STRETCHES =
@@ -73,6 +79,15 @@ public final class TimeLapse {
             network.time().sleep(stretch.length());
             network.run(BEFORE_SLOT);
             simulation.reached(stretch.situation());
+        }
+    }
+
+    /** Lets the payments that are not final expire, if that takes only a few blocks. */
+    public void sleepPastExpiry() {
+        Duration length = STRETCHES.getFirst().length();
+        if (length.dividedBy(network.blockInterval()) <= FEW_BLOCKS) {
+            network.time().sleep(length);
+            network.run(UNTIL_EXPIRED);
         }
     }
 

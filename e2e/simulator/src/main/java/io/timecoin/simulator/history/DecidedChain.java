@@ -4,16 +4,22 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RecoveryMark;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.simulator.network.Violation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** The one chain of a run: for each height, the first block that any node committed. */
 public final class DecidedChain {
@@ -26,7 +32,8 @@ public final class DecidedChain {
     private final List<Decided> blocks = new ArrayList<>();
     private final Map<Hash, Long> heights = new HashMap<>();
     private final Map<OutPoint, Spend> spends = new HashMap<>();
-    private final Map<Long, MemberSet> sets = new HashMap<>();
+    private final NavigableMap<Long, MemberSet> sets = new TreeMap<>();
+    private final Set<Long> recoveredSets = new HashSet<>();
 
     DecidedChain(Genesis genesis) {
         this.genesis = genesis;
@@ -47,6 +54,7 @@ public final class DecidedChain {
     private void record(Block block, Hash utxo, Membership after) {
         blocks.add(new Decided(block.hash(), utxo, after));
         sets.put(after.number(), after.set());
+        RecoveryMark.of(block).ifPresent(_ -> recoveredSets.add(after.number()));
         for (Transaction payment : block.transactions()) {
             heights.put(payment.txid(), block.height());
             payment.spends()
@@ -59,6 +67,7 @@ public final class DecidedChain {
         heights.values().removeIf(at -> at > height);
         spends.values().removeIf(spend -> spend.height() > height);
         sets.keySet().removeIf(set -> set > setAfter(height));
+        recoveredSets.retainAll(sets.keySet());
     }
 
     public long height() {
@@ -86,6 +95,16 @@ public final class DecidedChain {
     /** Returns the voters of a set that has begun. */
     public Optional<MemberSet> votersOf(long set) {
         return Optional.ofNullable(sets.get(set));
+    }
+
+    /** Returns the voters of each set that has begun after this one. */
+    public Collection<MemberSet> votersAfter(long set) {
+        return sets.tailMap(set, false).values();
+    }
+
+    /** Whether a recovery began the set, whose statements then take the place of lock reports. */
+    public boolean isRecovered(long set) {
+        return recoveredSets.contains(set);
     }
 
     /** Returns the height of the block that holds a transaction. */

@@ -58,6 +58,10 @@ public final class KeyHistory {
                 .map(Map.Entry::getKey);
     }
 
+    public boolean hasApproved(Hash txid) {
+        return firstApprovedIn.containsKey(txid);
+    }
+
     public void approved(Transaction payment, long set) {
         Approved approval = new Approved(payment.txid(), set);
         payment.spends().forEach(coin -> latestSpends.put(coin, approval));
@@ -80,6 +84,12 @@ public final class KeyHistory {
 
     public Optional<Signature> signatureAt(Position position) {
         return Optional.ofNullable(consensus.get(position));
+    }
+
+    Stream<Signature> signaturesAbove(long at) {
+        return consensus.entrySet().stream()
+                .filter(signed -> signed.getKey().height() > at)
+                .map(Map.Entry::getValue);
     }
 
     public void signed(Position position, Signature signature) {

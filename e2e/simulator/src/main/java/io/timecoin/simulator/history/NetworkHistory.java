@@ -2,9 +2,11 @@ package io.timecoin.simulator.history;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,13 +14,17 @@ import java.util.Set;
 public final class NetworkHistory {
     private final DecidedChain chain;
     private final Quorums quorums = new Quorums();
+    private final VoidSignatures voided = new VoidSignatures();
     private final PaymentHistory payments;
+    private final FinalPayments finals;
     private final Map<PublicKey, KeyHistory> keys = new HashMap<>();
     private final Set<VirtualNode> unchecked = new HashSet<>();
+    private long rewoundTo = -1;
 
     public NetworkHistory(Genesis genesis) {
         this.chain = new DecidedChain(genesis);
-        this.payments = new PaymentHistory(chain, quorums);
+        this.payments = new PaymentHistory(chain, quorums, voided);
+        this.finals = new FinalPayments(chain);
     }
 
     public DecidedChain chain() {
@@ -31,6 +37,14 @@ public final class NetworkHistory {
 
     public PaymentHistory payments() {
         return payments;
+    }
+
+    public VoidSignatures voided() {
+        return voided;
+    }
+
+    public FinalPayments finals() {
+        return finals;
     }
 
     /** Returns the history of the node's key. */
@@ -50,6 +64,7 @@ public final class NetworkHistory {
     /** Excuses a key that has lost its disk from its earlier approvals and reports. What it signs from now on must be consistent again. */
     public void forgetPayments(VirtualNode node) {
         of(node).forgetPayments();
+        finals.lostDisk(node);
     }
 
     /** The same for its proposals and votes. */
@@ -57,10 +72,19 @@ public final class NetworkHistory {
         of(node).forgetVotes();
     }
 
-    /** Drops the blocks above this height, and begins a new history for every key. */
-    public void rewindTo(long height) {
+    /** Whether the node was not rewound itself, and has no block of the new branch. It then cannot know of the rewind (recovery.md, Rewinds). */
+    public boolean mayMissRewind(VirtualNode node) {
+        return of(node).height() <= rewoundTo && !node.disk().awaitsRewindBlock();
+    }
+
+    /** Drops the blocks above a backup that these nodes have restored, and begins a new history for every key. */
+    public void rewindTo(VirtualDisk backup, List<VirtualNode> restored) {
+        long height = backup.head().height();
+        rewoundTo = height;
         chain.rewindTo(height);
-        payments.rewind();
+        payments.rewind(backup.certified());
+        finals.rewind(backup.certified(), restored);
+        voided.addVotes(keys.values().stream().flatMap(key -> key.signaturesAbove(height)));
         keys.clear();
     }
 }

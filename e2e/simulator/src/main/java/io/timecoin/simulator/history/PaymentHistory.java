@@ -17,6 +17,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The payments of a run, with all their approvals and certificates, whether or not any node still has them. */
@@ -28,15 +29,17 @@ public final class PaymentHistory {
 
     private final DecidedChain chain;
     private final Quorums quorums;
+    private final VoidSignatures voided;
     private final Map<Hash, Transaction> payments = new HashMap<>();
     private final Map<InSet, Set<PublicKey>> approvers = new HashMap<>();
     private final Map<Hash, NavigableSet<Long>> certifiedIn = new HashMap<>();
     private final Map<Hash, Binding> binding = new LinkedHashMap<>();
     private final Map<OutPoint, Binding> bindingSpends = new HashMap<>();
 
-    PaymentHistory(DecidedChain chain, Quorums quorums) {
+    PaymentHistory(DecidedChain chain, Quorums quorums, VoidSignatures voided) {
         this.chain = chain;
         this.quorums = quorums;
+        this.voided = voided;
     }
 
     public void add(Transaction payment) {
@@ -58,6 +61,7 @@ public final class PaymentHistory {
      * @throws Violation if a rival is binding too
      */
     public void approved(PublicKey voter, Transaction payment, long set) {
+        voided.approvedAgain(voter, payment.txid(), set);
         Set<PublicKey> voters =
                 approvers.computeIfAbsent(new InSet(payment.txid(), set), _ -> new HashSet<>());
         if (voters.add(voter)
@@ -131,8 +135,16 @@ public final class PaymentHistory {
         return false;
     }
 
-    /** Nothing outside the remaining blocks stays final. The signatures still exist. */
-    void rewind() {
+    /** Nothing stays final but the payments of the remaining blocks, and those whose certificates the backup holds. */
+    void rewind(Set<Hash> inBackup) {
+        Predicate<Hash> isDropped =
+                txid -> !inBackup.contains(txid) && chain.heightOf(txid).isEmpty();
+        approvers.forEach((approved, voters) -> {
+            if (isDropped.test(approved.txid())) {
+                voters.forEach(voter -> voided.add(voter, approved.txid(), approved.set()));
+            }
+        });
+        certifiedIn.keySet().removeIf(isDropped);
         approvers.clear();
         binding.clear();
         bindingSpends.clear();

@@ -15,6 +15,11 @@ public final class Quorums {
         return Math.ceilDiv(2 * voters.size(), 3);
     }
 
+    /** Returns how many voters may be faulty: fewer than n/3. */
+    public static int tolerated(MemberSet voters) {
+        return (voters.size() - 1) / 3;
+    }
+
     /** Declares a key Byzantine: it may have signed anything. */
     public void distrust(PublicKey key) {
         faulty.add(key);
@@ -30,11 +35,16 @@ public final class Quorums {
 
     /** Whether these signers and the faulty voters are a quorum. */
     public boolean mayHave(Set<PublicKey> signers, MemberSet voters) {
-        return signers.size() + faulty.size() >= of(voters)
+        return mayHave(signers, voters, of(voters));
+    }
+
+    /** Whether these signers and the faulty voters are at least this many of the voters. */
+    public boolean mayHave(Set<PublicKey> signers, MemberSet voters, int needed) {
+        return signers.size() + faulty.size() >= needed
                 && voters.members().stream()
                                 .map(Member::publicKey)
                                 .filter(key -> signers.contains(key) || faulty.contains(key))
                                 .count()
-                        >= of(voters);
+                        >= needed;
     }
 }

@@ -3,6 +3,7 @@ package io.timecoin.simulator.network;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
 import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
@@ -21,6 +22,8 @@ public record MessageLoss(Kind kind, Set<VirtualNode> to) implements LinkConditi
         PREVOTES,
         /** Precommits, and all else that shows a decided block. */
         DECISIONS,
+        /** The blocks that a sync has asked for. */
+        BLOCKS,
         PAYMENTS,
         /** Approvals and finality certificates. */
         APPROVALS,
@@ -46,6 +49,7 @@ public record MessageLoss(Kind kind, Set<VirtualNode> to) implements LinkConditi
                                             ? Kind.PREVOTES
                                             : Kind.DECISIONS);
             case BlockCommit _, ChainStatus _ -> Optional.of(Kind.DECISIONS);
+            case CertifiedBlocks _ -> Optional.of(Kind.BLOCKS);
             case TransactionBroadcast _ -> Optional.of(Kind.PAYMENTS);
             case TransactionApprovals _, FinalityProofs _ -> Optional.of(Kind.APPROVALS);
             case LockReports _ -> Optional.of(Kind.LOCK_REPORTS);

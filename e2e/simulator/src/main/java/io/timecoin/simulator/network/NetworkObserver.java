@@ -13,6 +13,9 @@ public interface NetworkObserver {
     /** Called when a node's process ends, by a crash or a shutdown. */
     default void ended(VirtualNode node) {}
 
+    /** Called when the chain continues from a backup of this height, before any node starts again. */
+    default void rewound(long height) {}
+
     /** Called before a node processes an event. */
     default void beforeEvent(VirtualNode node, NodeEvent event) {}
 

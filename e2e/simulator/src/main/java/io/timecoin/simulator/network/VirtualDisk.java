@@ -40,9 +40,16 @@ import java.util.TreeSet;
 
 /** Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract} holds it to the real store. */
 public final class VirtualDisk {
+    /** What every store of a chain begins with. Computing it for each repair and backup would take a tenth of a run. */
+    private record Origin(
+            CertifiedBlock block,
+            ChainState state,
+            List<UtxoChange> changes,
+            Membership membership) {}
+
     private final TreeMap<Long, CertifiedBlock> blocks = new TreeMap<>();
     private Optional<Bytes> record = Optional.empty();
-    private final Genesis genesis;
+    private final Origin origin;
     private Optional<Bytes> recordBefore = Optional.empty();
 
     private final NavigableMap<OutPoint, Utxo> unspent = new TreeMap<>();
@@ -69,8 +76,22 @@ public final class VirtualDisk {
     private Membership membership;
 
     public VirtualDisk(Genesis genesis) {
-        this.genesis = genesis;
+        this(
+                new Origin(
+                        CertifiedBlock.genesis(genesis),
+                        ChainState.genesis(genesis),
+                        genesis.changes(),
+                        Membership.genesis(genesis.memberSet())));
+    }
+
+    private VirtualDisk(Origin origin) {
+        this.origin = origin;
         startAtGenesis();
+    }
+
+    /** Returns a new store of the same chain. */
+    public VirtualDisk blank() {
+        return new VirtualDisk(origin);
     }
 
     /** Erases everything except the signing state, like {@code time-node resync}. */
@@ -95,9 +116,9 @@ public final class VirtualDisk {
         rebuiltFor = 0;
         missedSlots = 0;
         absences = Map.of();
-        membership = Membership.genesis(genesis.memberSet());
-        head = ChainState.genesis(genesis);
-        commit(CertifiedBlock.genesis(genesis), head, genesis.changes());
+        membership = origin.membership();
+        head = origin.state();
+        commit(origin.block(), head, origin.changes());
     }
 
     /** Prunes the blocks below the height, except the genesis block, the head and those that changed the membership. */
@@ -106,7 +127,7 @@ public final class VirtualDisk {
         lowest = Math.max(lowest, Math.min(height, height()));
         Collection<CertifiedBlock> pruned = blocks.subMap(from, lowest).values();
         pruned.forEach(block -> certificatesOfPruned.put(block.height(), block.certificate()));
-        Hash first = genesis.block().transactions().getFirst().txid();
+        Hash first = origin.block().block().transactions().getFirst().txid();
         payments.prune(
                 pruned.stream().map(CertifiedBlock::block).toList(),
                 txid -> txid.equals(first) || hasUnspentOutput(txid));
@@ -172,9 +193,14 @@ public final class VirtualDisk {
                         new Write.SaveRewind(Optional.of(PendingRewind.declaredAt(height())))));
     }
 
+    /** Whether the store was rewound, and lacks the block that begins the new branch. */
+    public boolean awaitsRewindBlock() {
+        return rewind.isPresent();
+    }
+
     /** Returns a copy with the signing state, like a snapshot of the volume. */
     public VirtualDisk snapshot() {
-        VirtualDisk copy = new VirtualDisk(genesis);
+        VirtualDisk copy = blank();
         copy.putBack(this);
         return copy;
     }

@@ -3,6 +3,9 @@ package io.timecoin.simulator.network;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -10,13 +13,16 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Simulates a network of masternodes with one genesis and one virtual clock. It is deterministic for a seed. */
@@ -32,6 +38,9 @@ public final class VirtualNetwork {
     private final LinkConditions conditions;
     private final VirtualLinks links;
     private final Genesis genesis;
+    private final Hash chainId;
+    private final List<Utxo> genesisCoins;
+    private final VirtualDisk blankDisk;
     private final StubSignatures keys = new StubSignatures();
     private final List<VirtualNode> nodes = new ArrayList<>();
     private final NetworkObserver observer;
@@ -65,6 +74,9 @@ public final class VirtualNetwork {
         List<Signer> signers =
                 IntStream.range(0, size).mapToObj(i -> keys.signer("masternode " + i)).toList();
         this.genesis = genesis(signers, blockInterval, admission, coins);
+        this.chainId = genesis.hash();
+        this.genesisCoins = genesis.changes().stream().map(UtxoChange::utxo).toList();
+        this.blankDisk = new VirtualDisk(genesis);
         this.time = new VirtualTime(genesis.slotTime(1).minusSeconds(1), random);
         this.conditions = new LinkConditions(random);
         this.links = new VirtualLinks(time, conditions, random);
@@ -111,6 +123,20 @@ public final class VirtualNetwork {
 
     public Genesis genesis() {
         return genesis;
+    }
+
+    /** Returns the hash of the genesis, which that computes anew for each call. */
+    public Hash chainId() {
+        return chainId;
+    }
+
+    /** Returns the outputs of the genesis, in its order. */
+    public List<Utxo> genesisCoins() {
+        return genesisCoins;
+    }
+
+    VirtualDisk blankDisk() {
+        return blankDisk.blank();
     }
 
     public Duration blockInterval() {
@@ -211,13 +237,27 @@ public final class VirtualNetwork {
 
     /** Like {@link #await}, for a condition that is too expensive to check after every action. */
     public void poll(Duration limit, BooleanSupplier condition, String sentence) {
+        if (!pollUntil(condition, limit)) {
+            throw new Violation("not within " + limit + ": " + sentence);
+        }
+    }
+
+    /** The same, until nothing is amiss. The violation says what still is. */
+    public void pollUntilNone(Duration limit, Supplier<Optional<String>> amiss) {
+        if (!pollUntil(() -> amiss.get().isEmpty(), limit)) {
+            throw new Violation("after " + limit + ": " + amiss.get().orElseThrow());
+        }
+    }
+
+    private boolean pollUntil(BooleanSupplier condition, Duration limit) {
         Instant deadline = now().plus(limit);
         while (!condition.getAsBoolean()) {
             if (!now().isBefore(deadline)) {
-                throw new Violation("not within " + limit + ": " + sentence);
+                return false;
             }
             run(POLL_INTERVAL);
         }
+        return true;
     }
 
     /** Runs until every running node has the block whose slot opened last. */
@@ -244,6 +284,20 @@ public final class VirtualNetwork {
     public void heal() {
         conditions.partition(List.of());
         links.resume();
+    }
+
+    /** Sends a message that the sender's process has not made. Does nothing unless the two nodes are connected. */
+    public void send(VirtualNode from, VirtualNode to, Message message) {
+        links.connection(from, to).ifPresent(connection -> links.send(from, connection, message));
+    }
+
+    /** The same, from any other node that is connected to the receiver. */
+    public void sendFromAnyPeer(VirtualNode to, Message message) {
+        List<VirtualNode> peers =
+                nodes.stream().filter(peer -> links.connection(peer, to).isPresent()).toList();
+        if (!peers.isEmpty()) {
+            send(peers.get(random.nextInt(peers.size())), to, message);
+        }
     }
 
     void dial(VirtualNode from, PeerAddress address) {

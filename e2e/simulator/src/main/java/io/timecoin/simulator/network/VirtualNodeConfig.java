@@ -1,7 +1,6 @@
 package io.timecoin.simulator.network;
 
 import io.timecoin.node.address.PeerAddress;
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.crypto.Bytes;
@@ -97,6 +96,10 @@ public final class VirtualNodeConfig {
         sync = settings;
     }
 
+    public SyncSettings sync() {
+        return sync;
+    }
+
     public void configure(RuleSettings settings) {
         rules = settings;
     }
@@ -185,17 +188,26 @@ public final class VirtualNodeConfig {
     }
 
     /** The settings of a process that starts now. */
-    NodeSettings settings(Genesis genesis, Signer signer, PeerAddress address, Instant now) {
+    NodeSettings settings(VirtualNetwork network, Signer signer, PeerAddress address, Instant now) {
         LocalNode local =
                 new LocalNode(
                         signer,
                         address.host(),
                         version,
                         "Testnet",
-                        genesis.hash(),
+                        network.chainId(),
                         now.toEpochMilli(),
                         capabilities,
                         Optional.of(address));
-        return new NodeSettings(genesis, local, "", peers, Timeouts.DEFAULT, sync, rules, slices, capacity);
+        return new NodeSettings(
+                network.genesis(),
+                local,
+                "",
+                peers,
+                Timeouts.DEFAULT,
+                sync,
+                rules,
+                slices,
+                capacity);
     }
 }

@@ -2,47 +2,53 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.TransactionRules;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Membership;
 import io.timecoin.simulator.actor.Churn;
+import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.HonestOwner;
 import io.timecoin.simulator.actor.HostilePayer;
 import io.timecoin.simulator.actor.RivalPayer;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.Treasury;
+import io.timecoin.simulator.actor.Turnover;
 import io.timecoin.simulator.actor.Victim;
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.forgery.DroppedBranch;
 import io.timecoin.simulator.forgery.Forger;
+import io.timecoin.simulator.forgery.FormerKeys;
+import io.timecoin.simulator.generator.Boundaries;
+import io.timecoin.simulator.generator.DoubleSpends;
 import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
+import io.timecoin.simulator.generator.Mishaps;
+import io.timecoin.simulator.generator.NodeSetup;
 import io.timecoin.simulator.generator.Owners;
+import io.timecoin.simulator.generator.Progress;
+import io.timecoin.simulator.generator.Roles;
 import io.timecoin.simulator.generator.TimeLapse;
-import io.timecoin.simulator.network.Timescale;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
  * Generates a scenario from its seed: size, block interval, CPU speed, scheduling and a set of simultaneous {@link Feature}s. It
- * finds bugs in the interaction of features. Afterwards all faults are repaired, and the network must recover.
+ * finds bugs in the interaction of features. Afterwards all faults are repaired, and the network and each honest voter must recover.
  */
 final class GeneratedScenario {
-    private static final List<Integer> SIZES = List.of(4, 4, 4, 4, 5, 5, 7, 7, 10);
+    private static final List<Integer> SIZES = List.of(3, 3, 4, 4, 4, 4, 4, 5, 5, 7, 7, 10);
     private static final List<Integer> INTERVAL_SECONDS = List.of(2, 2, 5, 20);
 
     /** Intervals at which a quiet stretch is few enough blocks. */
     private static final List<Integer> LONG_INTERVAL_SECONDS = List.of(5, 30, 600);
-
-    /** Shares of a core. */
-    private static final List<Double> SPEEDS = List.of(1.0, 0.3, 0.1);
 
     /** Coins beyond the spender's own, so that payments can last for the whole run. */
     private static final List<Integer> EXTRA_COINS = List.of(0, 0, 60, 200);
@@ -54,6 +60,10 @@ final class GeneratedScenario {
     private static final List<Integer> HOSTILE_BYTES =
             List.of(20_000, 20_000, 20_000, TransactionRules.MAX_BYTES);
 
+    /** Attempts in one action. Most fail while there are other faults. */
+    private static final int LONE_CERTIFICATES = 4;
+
+    private static final int SMALL_NETWORK = 4;
     private static final int MAX_BURST = 30;
     private static final int ACTIONS = 40;
     private static final int LONGEST_PAUSE_MILLIS = 2_500;
@@ -61,41 +71,58 @@ final class GeneratedScenario {
     /** After the repair, every node commits a new block within this time plus one interval. */
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
 
-    /** The one node that may lie. */
-    private static final int LIAR = 1;
+    /** Up to this many founders are replaced before the faults begin, each within the time. */
+    private static final int MAX_REPLACED_FIRST = 3;
 
-    /** The one node that may run an earlier release. */
-    private static final int EARLIER_RELEASE = 3;
+    private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
+
+    /** The first choices of a seed, and the source of the others. */
+    private record Draw(Random random, int size, Set<Feature> features) {
+        static Draw of(Simulation simulation) {
+            // Some draws of Random hardly differ between neighbouring seeds.
+            Random random =
+                    new Random(new SplittableRandom(simulation.random().nextLong()).nextLong());
+            int size = SIZES.get(random.nextInt(SIZES.size()));
+            return new Draw(random, size, Feature.pick(random, size));
+        }
+    }
 
     private final Simulation simulation;
     private final Random random;
     private final Set<Feature> features;
     private final VirtualNetwork network;
+    private final List<VirtualNode> founders;
+    private final Roles roles;
+    private final NodeSetup setup;
     private final Spender spender;
     private final Treasury treasury;
     private final RivalPayer payer;
     private final HostilePayer hostile;
+    private final FreshPayments fresh;
+    private final DoubleSpends doubleSpends;
+    private final SimulatedRegistrar registrar;
+    private final Turnover turnover;
+    private final FormerKeys formerKeys;
     private final FaultInjector faults;
     private final Owners owners;
+    private final Mishaps mishaps;
+    private final Boundaries boundaries;
     private final TimeLapse time;
-    private Optional<Forger> forger = Optional.empty();
+    private final List<VirtualNode> fullNodes = new ArrayList<>();
+
+    /** Each stops an actor that keeps lying after the other faults have ended. */
+    private final List<Runnable> stopLying = new ArrayList<>();
 
     private GeneratedScenario(Simulation simulation) {
         this.simulation = simulation;
-        // Some draws of Random hardly differ between neighbouring seeds.
-        this.random = new Random(new SplittableRandom(simulation.random().nextLong()).nextLong());
-        this.features = Feature.pick(random);
-        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
-        coins.addAll(Spender.allocations(any(EXTRA_COINS)));
-        coins.addAll(Treasury.allocations());
-        coins.addAll(RivalPayer.allocations());
-        if (has(Feature.HOSTILE_PAYER)) {
-            coins.addAll(HostilePayer.allocations());
-        }
-        int interval = any(has(Feature.QUIET_STRETCHES) ? LONG_INTERVAL_SECONDS : INTERVAL_SECONDS);
-        this.network =
-                simulation.network(
-                        any(SIZES), Duration.ofSeconds(interval), AdmissionRule.FREE, coins);
+        Draw draw = Draw.of(simulation);
+        int size = draw.size();
+        this.random = draw.random();
+        this.features = draw.features();
+        this.network = simulation.network(size, anyInterval(), AdmissionRule.FREE, coins());
+        this.founders = network.nodes();
+        this.roles = Roles.of(network);
+        this.setup = new NodeSetup(network, random, features);
         this.spender =
                 new Spender(network, random, has(Feature.DOUBLE_SPENDS) && random.nextBoolean());
         this.treasury = new Treasury(network);
@@ -107,12 +134,68 @@ final class GeneratedScenario {
                         random,
                         spender,
                         new Victim(network, spender),
-                        network.nodes().size() == SIZES.getFirst()
-                                ? any(HOSTILE_BYTES)
-                                : HOSTILE_BYTES.getFirst());
+                        size <= SMALL_NETWORK ? any(HOSTILE_BYTES) : HOSTILE_BYTES.getFirst());
+        this.fresh = new FreshPayments(network, spender);
+        this.doubleSpends = new DoubleSpends(simulation, network, random, spender, fresh, roles);
+        this.registrar = new SimulatedRegistrar(network, random, spender);
+        this.formerKeys = new FormerKeys(simulation, network, random);
         this.faults = new FaultInjector(network, random);
-        this.owners = new Owners(simulation, network, random, faults);
+        this.owners = new Owners(simulation, network, random, faults, roles);
         this.time = new TimeLapse(simulation, network, random);
+        this.mishaps = new Mishaps(network, random, faults, owners, time);
+        this.boundaries =
+                new Boundaries(
+                        simulation, network, random, faults, owners, mishaps, roles, features);
+        this.turnover =
+                new Turnover(
+                        network,
+                        registrar,
+                        leavingOrder(),
+                        roles.archive(),
+                        setup::add,
+                        this::founderGone);
+    }
+
+    /** A lone certificate lasts until the next blocks, so it gets long intervals. A turnover takes many blocks, and gets the shortest. */
+    private Duration anyInterval() {
+        boolean isLong =
+                has(Feature.QUIET_STRETCHES)
+                        || (has(Feature.LONE_CERTIFICATES) && !has(Feature.TURNOVER));
+        List<Integer> seconds = isLong ? LONG_INTERVAL_SECONDS : INTERVAL_SECONDS;
+        return Duration.ofSeconds(has(Feature.TURNOVER) ? seconds.getFirst() : any(seconds));
+    }
+
+    private List<Genesis.Allocation> coins() {
+        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
+        coins.addAll(
+                Spender.allocations(
+                        has(Feature.OVERLOAD) ? EXTRA_COINS.getLast() : any(EXTRA_COINS)));
+        coins.addAll(Treasury.allocations());
+        coins.addAll(RivalPayer.allocations());
+        coins.addAll(FreshPayments.allocations());
+        if (has(Feature.HOSTILE_PAYER)) {
+            coins.addAll(HostilePayer.allocations());
+        }
+        return coins;
+    }
+
+    /** The archive leaves last, because it alone is not switched off. */
+    private List<VirtualNode> leavingOrder() {
+        List<VirtualNode> order = new ArrayList<>(founders);
+        order.remove(roles.archive());
+        Collections.shuffle(order, random);
+        order.add(roles.archive());
+        return order;
+    }
+
+    private void founderGone(VirtualNode founder) {
+        owners.founderGone();
+        formerKeys.buy(founder);
+    }
+
+    /** Returns the features that a run with this seed has, without running it. */
+    static Set<Feature> featuresOf(long seed) {
+        return Draw.of(new Simulation(seed, List.of())).features();
     }
 
     static void run(Simulation simulation) {
@@ -126,14 +209,16 @@ final class GeneratedScenario {
 
     private void run() {
         HonestOwner owner = new HonestOwner(network, spender);
+        List<VirtualNode> guests =
+                has(Feature.MEMBERSHIP_CHANGES)
+                        ? List.of(setup.add("guest 1"), setup.add("guest 2"))
+                        : List.of();
         start(owner);
-        Churn churn =
-                new Churn(
-                        network,
-                        random,
-                        new SimulatedRegistrar(network, random, spender),
-                        network.members().size());
-        if (has(Feature.MEMBERSHIP_CHANGES)) {
+        if (has(Feature.TURNOVER)) {
+            replaceFounders(random.nextInt(MAX_REPLACED_FIRST + 1));
+        }
+        Churn churn = new Churn(network, random, registrar, guests);
+        if (!guests.isEmpty()) {
             churn.next();
         }
         spender.start();
@@ -143,6 +228,9 @@ final class GeneratedScenario {
         List<Feature> left = new ArrayList<>(features);
         for (int i = 0; i < ACTIONS && !left.isEmpty(); i++) {
             network.run(Duration.ofMillis(random.nextInt(1, LONGEST_PAUSE_MILLIS)));
+            if (has(Feature.TURNOVER)) {
+                turnover.advance();
+            }
             Feature feature = any(left);
             if (!ONCE.contains(feature) || (random.nextBoolean() && left.remove(feature))) {
                 act(feature, any(network.nodes()));
@@ -156,36 +244,61 @@ final class GeneratedScenario {
     }
 
     private void start(HonestOwner owner) {
-        if (has(Feature.MEMBERSHIP_CHANGES)) {
-            network.add(network.keys().signer("guest 1"));
-            network.add(network.keys().signer("guest 2"));
-        }
-        network.nodes().forEach(node -> node.config().varyScheduling(random));
-        if (has(Feature.RULE_SET_3)) {
-            network.nodes().forEach(node -> node.config().configure(Timescale.DEFAULT.settings()));
+        founders.forEach(setup::configure);
+        if (has(Feature.FULL_NODE)) {
+            fullNodes.add(setup.add("shop"));
         }
         if (has(Feature.EARLIER_RELEASE)) {
-            network.node(EARLIER_RELEASE).config().runEarlierRelease();
+            roles.earlierRelease().config().runEarlierRelease();
         }
-        VirtualNode liar = network.node(LIAR);
+        if (Feature.hasFaultyVoter(features)) {
+            corrupt(roles.liar(), owner);
+        }
+        if (has(Feature.REPLAYS)) {
+            // Three voters tolerate no faulty one.
+            VirtualNode peer =
+                    founders.size() > Membership.LEAST && random.nextBoolean()
+                            ? roles.liar()
+                            : fullNodes.getFirst();
+            DroppedBranch replays =
+                    new DroppedBranch(simulation, network, random, peer, spender::transaction);
+            simulation.observe(replays);
+            stopLying.add(replays::stop);
+        }
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        time.skipBetweenSlots();
+    }
+
+    private void corrupt(VirtualNode liar, HonestOwner owner) {
         if (has(Feature.FORGER)) {
-            forger =
-                    Optional.of(
-                            Forger.corrupt(
-                                    network,
-                                    liar,
-                                    new Random(random.nextLong()),
-                                    payer::unpublished));
+            Forger forger =
+                    Forger.corrupt(
+                            network, liar, new Random(random.nextLong()), payer::unpublished);
+            stopLying.add(forger::stop);
         }
         if (has(Feature.LIAR)) {
             simulation.corrupt(network, liar);
             simulation.corruptBlocks(network, liar);
             simulation.corruptApprovals(network, liar, owner.baitFor(liar));
         }
-        OverloadScenarios.runAllAt(network, any(SPEEDS));
-        network.startAll();
-        network.run(Duration.ofSeconds(4));
-        time.skipBetweenSlots();
+        if (!liar.isByzantine()) {
+            // It lies only in the approvals that DoubleSpends sends for it.
+            liar.corrupt((message, _) -> List.of(message), _ -> {});
+        }
+    }
+
+    private void replaceFounders(int count) {
+        while (turnover.replaced() < count) {
+            int before = turnover.replaced();
+            network.poll(
+                    REPLACED_WITHIN,
+                    () -> {
+                        turnover.advance();
+                        return turnover.replaced() > before;
+                    },
+                    "a newcomer replaces a founder");
+        }
     }
 
     private void act(Feature feature, VirtualNode node) {
@@ -204,15 +317,27 @@ final class GeneratedScenario {
             case PRUNING -> faults.prune(node);
             case LARGE_PAYMENTS -> spender.submit(treasury.pay(1, random.nextInt(2, 3_000)));
             case BURSTS -> spender.burst(random.nextInt(MAX_BURST));
-            case DOUBLE_SPENDS -> doubleSpend();
+            case OVERLOAD ->
+                    spender.burst(random.nextInt(2 * setup.capacity().mempoolTransactions()));
+            case DOUBLE_SPENDS -> doubleSpends.split(faults.some());
+            case LONE_CERTIFICATES -> certifyAtSingleNodes();
+            case BOUNDARIES -> boundaries.strike(node);
+            case FORMER_KEYS -> showFormerKeys();
             case RIVALS -> payer.sendLateRivals();
             case HOSTILE_PAYER -> hostile.move();
             case GRACEFUL_STOPS -> owners.stopGracefully(node);
-            case REPAIRS -> owners.repair(node);
-            case REWIND -> owners.rewind();
+            case REPAIRS -> owners.repair(faults.aloneOrWithOthers(node));
+            case REWIND -> owners.rewind(fullNodes);
             case RECOVERY -> owners.recover();
             case QUIET_STRETCHES -> keepQuiet();
-            case LIAR, FORGER, EARLIER_RELEASE, MEMBERSHIP_CHANGES, RULE_SET_3 -> {}
+            case LIAR,
+                    FORGER,
+                    EARLIER_RELEASE,
+                    MEMBERSHIP_CHANGES,
+                    TURNOVER,
+                    FULL_NODE,
+                    REPLAYS,
+                    RULE_SET_3 -> {}
         }
     }
 
@@ -232,15 +357,18 @@ final class GeneratedScenario {
         }
     }
 
-    /** Splits the nodes between two spends of a coin. A liar approves both, but only to some nodes. */
-    private void doubleSpend() {
-        List<Hash> rivals = spender.split(faults.some());
-        VirtualNode liar = network.node(LIAR);
-        if (liar.isByzantine() && !rivals.isEmpty()) {
-            network.nodes().stream()
-                    .filter(_ -> random.nextBoolean())
-                    .forEach(
-                            node -> PaymentScenarios.approveUnchecked(network, liar, node, rivals));
+    private void certifyAtSingleNodes() {
+        for (int i = 0; i < LONE_CERTIFICATES && fresh.left() > Progress.ATTEMPTS; i++) {
+            VirtualNode witness = any(network.nodes());
+            if (witness != roles.liar() && doubleSpends.certifyOnlyAt(witness)) {
+                mishaps.strike(witness);
+            }
+        }
+    }
+
+    private void showFormerKeys() {
+        if (fresh.left() > Progress.ATTEMPTS) {
+            formerKeys.showCertificate(() -> fresh.submitTo(List.of()));
         }
     }
 
@@ -252,6 +380,11 @@ final class GeneratedScenario {
                 RECOVERY_TIMEOUT.plus(network.blockInterval()),
                 () -> network.reached(next),
                 "blocks resume");
+        Progress progress = new Progress(simulation, network, fresh);
+        if (has(Feature.OVERLOAD)) {
+            progress.requireRelief(setup.capacity());
+        }
+        progress.requireApprovals();
         owner.pay();
         if (has(Feature.HOSTILE_PAYER)) {
             hostile.attack();
@@ -262,10 +395,12 @@ final class GeneratedScenario {
                 Duration.ofSeconds(FaultInjector.MAX_SKEW_SECONDS),
                 () -> network.due() >= network.height(),
                 "the slot of the latest block begins");
-        // It would keep making split payments final, one after the other, so that there is never a
+        // A forger would keep making split payments final, one after the other, so that there is
+        // never a
         // moment when all are in blocks.
-        forger.ifPresent(Forger::stop);
+        stopLying.forEach(Runnable::run);
         PaymentScenarios.settle(simulation, network, spender);
+        progress.requireVotesAbove(next - 1);
         payer.requireForgeriesRefused();
     }
 
@@ -279,7 +414,7 @@ final class GeneratedScenario {
 
     @Override
     public String toString() {
-        return "%d nodes, blocks every %s, %s"
-                .formatted(network.nodes().size(), network.blockInterval(), features);
+        return "%d founders, blocks every %s, %s"
+                .formatted(founders.size(), network.blockInterval(), features);
     }
 }

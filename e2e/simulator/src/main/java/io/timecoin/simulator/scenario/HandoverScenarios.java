@@ -41,9 +41,8 @@ final class HandoverScenarios {
         Transaction child = payer.pay(2, 1);
 
         LockReport.sign(network.genesis().hash(), 0, List.of(child.txid()), false, liar.signer())
-                .forEach(part ->
-                        PaymentScenarios.send(network, liar, waiting, FinalityWire.toWire(part)));
-        PaymentScenarios.send(network, liar, waiting, new TransactionBroadcast(child));
+                .forEach(part -> network.send(liar, waiting, FinalityWire.toWire(part)));
+        network.send(liar, waiting, new TransactionBroadcast(child));
         network.run(Duration.ofSeconds(1));
         waiting.crash();
         network.start(waiting);

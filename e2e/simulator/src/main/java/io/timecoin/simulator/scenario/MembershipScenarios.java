@@ -122,7 +122,7 @@ public final class MembershipScenarios {
                         network,
                         simulation.random(),
                         new SimulatedRegistrar(network, simulation.random(), spender),
-                        MIN_VOTERS);
+                        network.nodes().subList(MIN_VOTERS, network.nodes().size()));
         network.startAll();
         network.run(Duration.ofSeconds(4));
         spender.start();

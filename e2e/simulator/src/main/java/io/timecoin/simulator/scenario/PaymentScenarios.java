@@ -106,20 +106,19 @@ final class PaymentScenarios {
         Message approval =
                 FinalityWire.toWire(
                         ApprovalBatch.sign(network.genesis().hash(), set, txids, liar.signer()));
-        send(network, liar, to, approval);
-    }
-
-    static void send(VirtualNetwork network, VirtualNode from, VirtualNode to, Message message) {
-        network.links()
-                .connection(from, to)
-                .ifPresent(connection -> network.links().send(from, connection, message));
+        network.send(liar, to, approval);
     }
 
     /** Requires that no final payment is lost and no coin is certified twice. */
     static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
-        network.poll(
+        Duration limit =
                 SETTLE_TIMEOUT.multipliedBy(
-                        network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL)),
+                        network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL));
+        network.up().forEach(simulation::checkFinalPaymentsOf);
+        network.pollUntilNone(
+                limit, () -> simulation.history().finals().outsideBlocks(network.nodes()));
+        network.poll(
+                limit,
                 () -> isSettled(network),
                 "all that is certified is in a block at every node");
         checkCertificates(simulation, network, spender);
