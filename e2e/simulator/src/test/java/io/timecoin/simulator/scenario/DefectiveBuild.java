@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * Loads a second copy of the project's classes with defects planted in their bytecode, so that production code needs no switches.
@@ -55,6 +56,13 @@ public final class DefectiveBuild extends ClassLoader {
      */
     public Optional<String> firstViolation(Defect defect, int seeds)
             throws ReflectiveOperationException {
+        return firstViolation(
+                defect, LongStream.range(defect.firstSeed(), defect.firstSeed() + seeds));
+    }
+
+    /** The same with these seeds. */
+    Optional<String> firstViolation(Defect defect, LongStream seeds)
+            throws ReflectiveOperationException {
         loadClass(PROJECT + defect.type());
         if (!planted.contains(defect)) {
             throw new IllegalArgumentException("found no place for the defect " + defect);
@@ -62,7 +70,7 @@ public final class DefectiveBuild extends ClassLoader {
         var run =
                 loadClass(Simulate.class.getName())
                         .getMethod("run", String[].class, PrintStream.class);
-        for (int seed = defect.firstSeed(); seed < defect.firstSeed() + seeds; seed++) {
+        for (long seed : seeds.toArray()) {
             String[] arguments = {
                 "--scenario", defect.scenario().commandName(), "--seed", String.valueOf(seed)
             };

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.check.SituationCounter;
+import io.timecoin.simulator.generator.Feature;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,109 +22,220 @@ class GeneratedScenarioTest {
     /** Several times what the rarest situation and the best hidden defect need. */
     private static final int SEEDS = 500;
 
-    /** Several checkers may see a defect first, so each violation is a regular expression here. */
-    static final List<Defect> DEFECTS =
-            List.of(
-                    new Defect(
-                            "the takeover ignores reported payments",
-                            "node.finality.handover.Takeover",
-                            "checkReported",
-                            new Defect.DoesNothing(),
-                            Scenario.GENERATED,
-                            "completes the lock handover|reports on set"),
-                    new Defect(
-                            "a repaired key approves below its old head",
-                            "node.core.consensus.DoubleSignProtection",
-                            "approvesFrom",
-                            new Defect.Returns(0L),
-                            Scenario.GENERATED,
-                            "and lacks the blocks"),
-                    new Defect(
-                            "a reported payment waits for a parent that is locked",
-                            "node.finality.handover.Takeover",
-                            "takeOwn",
-                            new Defect.CallReturns("take", false),
-                            Scenario.GENERATED,
-                            "completes the lock handover"),
-                    new Defect(
-                            "cheap payments take all of the blocks' space",
-                            "node.finality.admission.LeftoverSpace",
-                            "fitsNextBlock",
-                            new Defect.Returns(true),
-                            Scenario.HOSTILE_PAYER,
-                            "an ordinary payment is final"),
-                    new Defect(
-                            "locks are ignored",
-                            "node.finality.approval.Approvals",
-                            "mayLock",
-                            new Defect.Returns(true),
-                            Scenario.GENERATED,
-                            "and its rival"),
-                    new Defect(
-                            "a lock report is empty",
-                            "node.finality.handover.LockedTransactions",
-                            "isDecided",
-                            new Defect.CallReturns("anyMatch", true),
-                            Scenario.GENERATED,
-                            "reports on set|from its statement"),
-                    new Defect(
-                            "a voter prevotes against its lock",
-                            "node.consensus.Rounds",
-                            "mayPrevote",
-                            new Defect.Returns(true),
-                            Scenario.GENERATED,
-                            "against its Lock"),
-                    new Defect(
-                            "signatures of votes are not verified",
-                            "node.certificate.commit.ConsensusVerifier",
-                            "faultOfSignature",
-                            new Defect.Returns(Optional.empty()),
-                            Scenario.GENERATED,
-                            "certificate is invalid|two certificates|without a quorum"),
-                    new Defect(
-                            "a finality certificate needs no quorum",
-                            "node.certificate.finality.FinalityVerifier",
-                            "faultOf",
-                            new Defect.CallReturns("quorum", 1),
-                            Scenario.GENERATED,
-                            "stores an invalid certificate"),
-                    new Defect(
-                            "every shutdown is granted",
-                            "node.shutdown.ShutdownGrant",
-                            "tryGrant",
-                            new Defect.Returns(true),
-                            Scenario.GENERATED,
-                            "grants a shutdown"),
-                    new Defect(
-                            "a survivor keeps signing",
-                            "node.recovery.RecoveryTracker",
-                            "suspension",
-                            new Defect.Returns(Optional.empty()),
-                            Scenario.GENERATED,
-                            "after its statement"),
-                    new Defect(
-                            "a lost disk is not noticed",
-                            "node.core.consensus.DoubleSignProtection",
-                            "hasSignedRecently",
-                            new Defect.Returns(false),
-                            Scenario.GENERATED,
-                            "although its lost store"),
-                    new Defect(
-                            "validation forgets spent outputs",
-                            "node.chain.BlockSpends",
-                            "find",
-                            new Defect.CallReturns("contains", false),
-                            Scenario.GENERATED,
-                            "spends an output twice"),
-                    new Defect(
-                            "the cleaner does not mark payments as confirmed",
-                            "node.finality.mempool.PendingTransaction",
-                            "confirm",
-                            new Defect.DoesNothing(),
-                            Scenario.GENERATED,
-                            "as pending"));
+    /** A defect, and the features without which a run hardly finds it. Skipping the other seeds only saves time. */
+    record Planted(Defect defect, Set<Feature> needs) {
+        Planted(Defect defect, Feature... needs) {
+            this(defect, Set.of(needs));
+        }
 
-    private static final DefectiveBuild BUILD = new DefectiveBuild(DEFECTS);
+        LongStream seeds() {
+            return LongStream.rangeClosed(1, SEEDS)
+                    .filter(seed -> GeneratedScenario.featuresOf(seed).containsAll(needs));
+        }
+
+        @Override
+        public String toString() {
+            return defect.name();
+        }
+    }
+
+    /** Several checkers may see a defect first, so each violation is a regular expression here. */
+    static final List<Planted> DEFECTS =
+            List.of(
+                    new Planted(
+                            new Defect(
+                                    "the takeover ignores reported payments",
+                                    "node.finality.handover.Takeover",
+                                    "checkReported",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "completes the lock handover|reports on set"),
+                            Feature.MEMBERSHIP_CHANGES),
+                    new Planted(
+                            new Defect(
+                                    "a repaired key approves below its old head",
+                                    "node.core.consensus.DoubleSignProtection",
+                                    "approvesFrom",
+                                    new Defect.Returns(0L),
+                                    Scenario.GENERATED,
+                                    "and lacks the blocks"),
+                            Feature.BOUNDARIES),
+                    new Planted(
+                            new Defect(
+                                    "a reported payment waits for a parent that is locked",
+                                    "node.finality.handover.Takeover",
+                                    "takeOwn",
+                                    new Defect.CallReturns("take", false),
+                                    Scenario.GENERATED,
+                                    "completes the lock handover"),
+                            Feature.FORGER,
+                            Feature.RIVALS,
+                            Feature.MEMBERSHIP_CHANGES),
+                    new Planted(
+                            new Defect(
+                                    "cheap payments take all of the blocks' space",
+                                    "node.finality.admission.LeftoverSpace",
+                                    "fitsNextBlock",
+                                    new Defect.Returns(true),
+                                    Scenario.HOSTILE_PAYER,
+                                    "an ordinary payment is final")),
+                    new Planted(
+                            new Defect(
+                                    "locks are ignored",
+                                    "node.finality.approval.Approvals",
+                                    "mayLock",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "and its rival|a rival of"),
+                            Feature.RIVALS),
+                    new Planted(
+                            new Defect(
+                                    "a lock report is empty",
+                                    "node.finality.handover.LockedTransactions",
+                                    "isDecided",
+                                    new Defect.CallReturns("anyMatch", true),
+                                    Scenario.GENERATED,
+                                    "reports on set|from its statement"),
+                            Feature.MEMBERSHIP_CHANGES),
+                    new Planted(
+                            new Defect(
+                                    "a voter prevotes against its lock",
+                                    "node.consensus.Rounds",
+                                    "mayPrevote",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "against its Lock"),
+                            Feature.SPLIT_VOTES),
+                    new Planted(
+                            new Defect(
+                                    "signatures of votes are not verified",
+                                    "node.certificate.commit.ConsensusVerifier",
+                                    "faultOfSignature",
+                                    new Defect.Returns(Optional.empty()),
+                                    Scenario.GENERATED,
+                                    "certificate is invalid|two certificates|without a quorum"),
+                            Feature.FORGER),
+                    new Planted(
+                            new Defect(
+                                    "a finality certificate needs no quorum",
+                                    "node.certificate.finality.FinalityVerifier",
+                                    "faultOf",
+                                    new Defect.CallReturns("quorum", 1),
+                                    Scenario.GENERATED,
+                                    "stores an invalid certificate"),
+                            Feature.FORGER),
+                    new Planted(
+                            new Defect(
+                                    "every shutdown is granted",
+                                    "node.shutdown.ShutdownGrant",
+                                    "tryGrant",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "grants a shutdown"),
+                            Feature.GRACEFUL_STOPS),
+                    new Planted(
+                            new Defect(
+                                    "a survivor keeps signing",
+                                    "node.recovery.RecoveryTracker",
+                                    "suspension",
+                                    new Defect.Returns(Optional.empty()),
+                                    Scenario.GENERATED,
+                                    "after its statement"),
+                            Feature.RECOVERY),
+                    new Planted(
+                            new Defect(
+                                    "a lost disk is not noticed",
+                                    "node.core.consensus.DoubleSignProtection",
+                                    "hasSignedRecently",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "although its lost store"),
+                            Feature.LOST_DISK),
+                    new Planted(
+                            new Defect(
+                                    "validation forgets spent outputs",
+                                    "node.chain.BlockSpends",
+                                    "find",
+                                    new Defect.CallReturns("contains", false),
+                                    Scenario.GENERATED,
+                                    "spends an output twice"),
+                            Feature.LIAR),
+                    new Planted(
+                            new Defect(
+                                    "the cleaner does not mark payments as confirmed",
+                                    "node.finality.mempool.PendingTransaction",
+                                    "confirm",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "as pending")),
+                    new Planted(
+                            new Defect(
+                                    "a voter never approves again after a lost disk",
+                                    "node.core.consensus.Abstention",
+                                    "afterLoss",
+                                    new Defect.Returns(1_000_000L),
+                                    Scenario.GENERATED,
+                                    "still approves no payment|an honest owner"),
+                            Feature.LOST_DISK),
+                    new Planted(
+                            new Defect(
+                                    "a takeover needs no reports",
+                                    "node.finality.handover.Reporters",
+                                    "coverEveryQuorum",
+                                    new Defect.Returns(true),
+                                    Scenario.GENERATED,
+                                    "too few voters have reported|completes the lock handover"),
+                            Feature.MEMBERSHIP_CHANGES),
+                    new Planted(
+                            new Defect(
+                                    "a rewind begins no branch",
+                                    "node.core.state.LocalChain",
+                                    "isRewinding",
+                                    new Defect.Returns(false),
+                                    Scenario.GENERATED,
+                                    "dropped branch|on this branch|has not proposed|without a quorum|has called .* final|two certificates"),
+                            Feature.REPLAYS),
+                    new Planted(
+                            new Defect(
+                                    "a final payment whose rival is locked is not stored",
+                                    "node.finality.handover.LockedTransactions",
+                                    "keep",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "has called .* final"),
+                            Feature.LONE_CERTIFICATES),
+                    new Planted(
+                            new Defect(
+                                    "a repair forgets certificates",
+                                    "node.finality.CarriedPayments",
+                                    "restoreCertificates",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "has called .* final"),
+                            Feature.LONE_CERTIFICATES,
+                            Feature.REPAIRS),
+                    new Planted(
+                            new Defect(
+                                    "a repaired voter cannot report its locks",
+                                    "node.finality.handover.OwnReports",
+                                    "coveredSet",
+                                    new Defect.CallReturns("repaired", Optional.empty()),
+                                    Scenario.GENERATED,
+                                    "still approves no payment: HANDOVER"),
+                            Feature.TURNOVER,
+                            Feature.REPAIRS),
+                    new Planted(
+                            new Defect(
+                                    "a certificate of any former set counts",
+                                    "node.finality.handover.LockHandover",
+                                    "onCertificate",
+                                    new Defect.CallReturns("isContested", true),
+                                    Scenario.GENERATED,
+                                    "former voters' keys"),
+                            Feature.FORMER_KEYS));
+
+    private static final DefectiveBuild BUILD =
+            new DefectiveBuild(DEFECTS.stream().map(Planted::defect).toList());
 
     @Test
     void everyRareSituationIsReached() {
@@ -139,8 +252,10 @@ class GeneratedScenarioTest {
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("DEFECTS")
-    void aPlantedDefectIsFound(Defect defect) throws ReflectiveOperationException {
-        assertThat(BUILD.firstViolation(defect, SEEDS))
+    void aPlantedDefectIsFound(Planted planted) throws ReflectiveOperationException {
+        Defect defect = planted.defect();
+
+        assertThat(BUILD.firstViolation(defect, planted.seeds()))
                 .hasValueSatisfying(
                         printed -> assertThat(printed).containsPattern(defect.violation()));
     }
