@@ -10,9 +10,11 @@ import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pruned nodes fetch the blocks that changed the voters again, which their backups need (data.md, Pruning). */
+@Tag("slow")
 class LostChangesTest {
     private static final int KEPT = 3;
 
