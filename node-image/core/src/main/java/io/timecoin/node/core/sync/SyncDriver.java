@@ -210,13 +210,20 @@ public final class SyncDriver {
         if (waits
                 && !sync.isQueryingHeights()
                 && !Cooldown.isRunning(polledAt, OVERDUE_AFTER, step.now())) {
-            polledAt = step.now();
-            perform(sync.requestMissingStatuses());
+            List<SyncEffect> requests = sync.requestMissingStatuses();
+            if (!requests.isEmpty()) {
+                polledAt = step.now();
+                perform(requests);
+            }
         }
     }
 
     /** Updates sync with the current height and reports progress. */
     public void recheck() {
+        if (!driver.abstention().isBehindRecord()) {
+            // A recovery can lower the record.
+            sync.votesOnlyAbove(0);
+        }
         perform(sync.committed(chain.height()));
         repeatUnansweredQueries();
         reportProgress();
