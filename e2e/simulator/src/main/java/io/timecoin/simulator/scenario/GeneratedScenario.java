@@ -22,12 +22,12 @@ import io.timecoin.simulator.generator.Boundaries;
 import io.timecoin.simulator.generator.DoubleSpends;
 import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
+import io.timecoin.simulator.generator.GeneratedSetup;
 import io.timecoin.simulator.generator.Mishaps;
-import io.timecoin.simulator.generator.NodeSetup;
 import io.timecoin.simulator.generator.Owners;
-import io.timecoin.simulator.generator.Progress;
 import io.timecoin.simulator.generator.Roles;
 import io.timecoin.simulator.generator.TimeLapse;
+import io.timecoin.simulator.generator.VoterProgress;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
@@ -93,7 +93,7 @@ final class GeneratedScenario {
     private final VirtualNetwork network;
     private final List<VirtualNode> founders;
     private final Roles roles;
-    private final NodeSetup setup;
+    private final GeneratedSetup setup;
     private final Spender spender;
     private final Treasury treasury;
     private final RivalPayer payer;
@@ -122,7 +122,7 @@ final class GeneratedScenario {
         this.network = simulation.network(size, anyInterval(), AdmissionRule.FREE, coins());
         this.founders = network.nodes();
         this.roles = Roles.of(network);
-        this.setup = new NodeSetup(network, random, features);
+        this.setup = new GeneratedSetup(network, random, features);
         this.spender =
                 new Spender(network, random, has(Feature.DOUBLE_SPENDS) && random.nextBoolean());
         this.treasury = new Treasury(network);
@@ -358,7 +358,7 @@ final class GeneratedScenario {
     }
 
     private void certifyAtSingleNodes() {
-        for (int i = 0; i < LONE_CERTIFICATES && fresh.left() > Progress.ATTEMPTS; i++) {
+        for (int i = 0; i < LONE_CERTIFICATES && fresh.left() > VoterProgress.ATTEMPTS; i++) {
             VirtualNode witness = any(network.nodes());
             if (witness != roles.liar() && doubleSpends.certifyOnlyAt(witness)) {
                 mishaps.strike(witness);
@@ -367,7 +367,7 @@ final class GeneratedScenario {
     }
 
     private void showFormerKeys() {
-        if (fresh.left() > Progress.ATTEMPTS) {
+        if (fresh.left() > VoterProgress.ATTEMPTS) {
             formerKeys.showCertificate(() -> fresh.submitTo(List.of()));
         }
     }
@@ -380,7 +380,7 @@ final class GeneratedScenario {
                 RECOVERY_TIMEOUT.plus(network.blockInterval()),
                 () -> network.reached(next),
                 "blocks resume");
-        Progress progress = new Progress(simulation, network, fresh);
+        VoterProgress progress = new VoterProgress(simulation, network, fresh);
         if (has(Feature.OVERLOAD)) {
             progress.requireRelief(setup.capacity());
         }

@@ -38,7 +38,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
 
     private final Database database;
     private final StoreIdentity identity;
-    private final Progress progress;
+    private final ProgressListener progress;
     private final RestoreBatch batch;
     private final LedgerStore ledger;
     private final RestoredPayments payments;
@@ -55,7 +55,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
             Database database,
             StoreIdentity identity,
             TransactionRules rules,
-            Progress progress) {
+            ProgressListener progress) {
         this.database = database;
         this.identity = identity;
         this.progress = progress;

@@ -28,11 +28,11 @@ import java.util.function.Function;
 public final class SnapshotVerifier {
     private final Path file;
     private final ChainVerifier verifier;
-    private final Progress progress;
+    private final ProgressListener progress;
     private final MembershipProof members;
     private final Map<Long, Hash> changes = new TreeMap<>();
 
-    public SnapshotVerifier(Path file, ChainVerifier verifier, Progress progress) {
+    public SnapshotVerifier(Path file, ChainVerifier verifier, ProgressListener progress) {
         this.progress = progress;
         this.file = file;
         this.verifier = verifier;
@@ -118,7 +118,7 @@ public final class SnapshotVerifier {
             }
             checkTrusted(header.height(), hash);
             above = header;
-            progress.report(Progress.HEADERS, 1 - (double) header.height() / head.height());
+            progress.report(ProgressListener.HEADERS, 1 - (double) header.height() / head.height());
         }
         checkBottom(above);
     }

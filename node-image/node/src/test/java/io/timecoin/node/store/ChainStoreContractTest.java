@@ -97,16 +97,16 @@ class ChainStoreContractTest extends StoreContract<Path> {
     protected void restore(Path directory, Path source) {
         stop(directory);
         Path backup = create();
-        Backup.create(source, backup, VERIFIER, Progress.NONE);
-        Backup.restore(backup, directory, IDENTITY, VERIFIER, false, Progress.NONE);
+        Backup.create(source, backup, VERIFIER, ProgressListener.NONE);
+        Backup.restore(backup, directory, IDENTITY, VERIFIER, false, ProgressListener.NONE);
     }
 
     @Override
     protected void importSnapshot(Path directory, Path source) {
         stop(directory);
         Path file = create();
-        Snapshot.export(source, file, GENESIS, OptionalLong.empty(), Progress.NONE);
-        Snapshot.restore(file, directory, IDENTITY, VERIFIER, false, Progress.NONE);
+        Snapshot.export(source, file, GENESIS, OptionalLong.empty(), ProgressListener.NONE);
+        Snapshot.restore(file, directory, IDENTITY, VERIFIER, false, ProgressListener.NONE);
     }
 
     @Override

@@ -199,7 +199,7 @@ class FullBlocksTest {
             serve(
                     chain,
                     new Archive(Path.of("archive"))
-                            .add(DATA, chain.proof(), Instant.EPOCH, 1, Progress.NONE)
+                            .add(DATA, chain.proof(), Instant.EPOCH, 1, ProgressListener.NONE)
                             .directory());
             try (ChainStore store = ChainStore.open(DATA, chain.identity())) {
                 Housework.migrate(store);
@@ -216,16 +216,17 @@ class FullBlocksTest {
                     Path.of("oldest"),
                     chain.genesis(),
                     OptionalLong.of(FUNDED),
-                    Progress.NONE);
-            Snapshot.export(DATA, newest, chain.genesis(), OptionalLong.empty(), Progress.NONE);
-            Snapshot.verify(newest, chain.proof(), Progress.NONE);
+                    ProgressListener.NONE);
+            Snapshot.export(
+                    DATA, newest, chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
+            Snapshot.verify(newest, chain.proof(), ProgressListener.NONE);
             Snapshot.restore(
                     newest,
                     Path.of("imported"),
                     chain.identity(),
                     chain.proof(),
                     false,
-                    Progress.NONE);
+                    ProgressListener.NONE);
         }
 
         private static void serve(TestChain chain, Path backup) throws Exception {
@@ -239,7 +240,7 @@ class FullBlocksTest {
                     setup.identity(),
                     chain.proof(),
                     false,
-                    Progress.NONE);
+                    ProgressListener.NONE);
             node.start();
             System.out.println(
                     SERVING + node.access().uri() + " " + node.access().secret().orElseThrow());

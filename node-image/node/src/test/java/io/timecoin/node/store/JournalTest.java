@@ -298,7 +298,7 @@ class JournalTest {
                     directory.resolve("data"),
                     directory.resolve("backup"),
                     chain.proof(),
-                    Progress.NONE);
+                    ProgressListener.NONE);
             try (ChainStore own = open("own")) {
                 Housework.beginMigration(own);
                 own.write(lock(List.of(payments.spend(List.of(coin), 1)), 2));
@@ -310,7 +310,7 @@ class JournalTest {
                     chain.identity(),
                     chain.proof(),
                     false,
-                    Progress.NONE);
+                    ProgressListener.NONE);
 
             try (ChainStore own = open("own")) {
                 assertThat(own.ledger().lock(coin.outpoint()))

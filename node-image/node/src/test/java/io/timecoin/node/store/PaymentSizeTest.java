@@ -81,7 +81,10 @@ class PaymentSizeTest {
     /** Measures a backup, whose files are fully compacted. */
     private long bytes(String name) {
         Backup.create(
-                directory.resolve("data"), directory.resolve(name), chain.proof(), Progress.NONE);
+                directory.resolve("data"),
+                directory.resolve(name),
+                chain.proof(),
+                ProgressListener.NONE);
         return StoreSummary.read(directory.resolve(name)).fileBytes().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

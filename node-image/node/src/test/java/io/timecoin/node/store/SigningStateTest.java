@@ -67,13 +67,13 @@ class SigningStateTest {
     void fill() {
         try (ChainStore store = open()) {
             chain.write(store, 3, RECORD);
-            Backup.create(data(), folder.resolve("backup"), chain.proof(), Progress.NONE);
+            Backup.create(data(), folder.resolve("backup"), chain.proof(), ProgressListener.NONE);
             Snapshot.export(
                     data(),
                     folder.resolve("snapshot"),
                     chain.genesis(),
                     OptionalLong.empty(),
-                    Progress.NONE);
+                    ProgressListener.NONE);
             chain.write(store, 5, RECORD);
             store.write(List.of(new Write.Lock(locked, 1)));
         }
@@ -218,7 +218,7 @@ class SigningStateTest {
                             chain.identity(),
                             chain.proof(),
                             forgetVotes,
-                            Progress.NONE);
+                            ProgressListener.NONE);
             case IMPORT ->
                     Snapshot.restore(
                             folder.resolve("snapshot"),
@@ -226,7 +226,7 @@ class SigningStateTest {
                             chain.identity(),
                             chain.proof(),
                             forgetVotes,
-                            Progress.NONE);
+                            ProgressListener.NONE);
         }
     }
 

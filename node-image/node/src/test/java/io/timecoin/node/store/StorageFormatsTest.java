@@ -136,7 +136,7 @@ class StorageFormatsTest {
             store.write(List.of(chain.next()));
             assertThat(store.verify()).isEqualTo(2);
         }
-        Backup.create(directory, directory.resolve("backup"), chain.proof(), Progress.NONE);
+        Backup.create(directory, directory.resolve("backup"), chain.proof(), ProgressListener.NONE);
 
         assertThat(StoreSummary.read(directory).fileBytes()).containsKey("later");
         assertThat(StoreSummary.read(directory.resolve("backup")).fileBytes()).containsKey("later");

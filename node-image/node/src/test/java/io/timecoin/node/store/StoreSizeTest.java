@@ -70,7 +70,7 @@ class StoreSizeTest {
                 data,
                 copy,
                 new ChainVerifier(genesis, (_, _, _) -> true, Optional.empty(), List.of()),
-                Progress.NONE);
+                ProgressListener.NONE);
 
         long bytes =
                 StoreSummary.read(copy).fileBytes().values().stream()

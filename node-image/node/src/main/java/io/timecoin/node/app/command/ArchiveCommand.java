@@ -6,7 +6,7 @@ import io.timecoin.node.app.runtime.ChainMirror;
 import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.error.StoreException;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ public final class ArchiveCommand implements Callable<Integer> {
                                 keep,
                                 ProgressPrinter.of(spec));
         // Nobody reads the output of a scheduled run that succeeds.
-        if (made.verdict() instanceof Verdict.Unproven unproven) {
+        if (made.verdict() instanceof CopyVerdict.Unproven unproven) {
             throw StoreException.unprovenBackup(made.directory(), unproven.describe());
         }
         spec.commandLine()

@@ -8,7 +8,7 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.VerifiedItem;
@@ -16,7 +16,7 @@ import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.BackupMark;
 import io.timecoin.node.store.error.StoreException;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public abstract class DataCommand implements Callable<Integer> {
         return NodeSetup.read(config);
     }
 
-    Progress progress() {
+    ProgressListener progress() {
         return ProgressPrinter.of(spec);
     }
 
@@ -104,15 +104,15 @@ public abstract class DataCommand implements Callable<Integer> {
         @Override
         String execute(NodeSetup setup, Path directory) {
             return switch (Backup.create(directory, target, setup.copyProof(), progress())) {
-                case Verdict.Verified(long blocks) ->
+                case CopyVerdict.Verified(long blocks) ->
                         target + ": verified backup of " + blocks + " blocks";
-                case Verdict.NeedsTrustedBlock unproven ->
+                case CopyVerdict.NeedsTrustedBlock unproven ->
                         target
                                 + ": backup of "
                                 + unproven.heights()
                                 + " blocks, "
                                 + unproven.describe();
-                case Verdict.Refused refused ->
+                case CopyVerdict.Refused refused ->
                         throw StoreException.unprovenBackup(target, refused.describe());
             };
         }
@@ -247,12 +247,12 @@ public abstract class DataCommand implements Callable<Integer> {
                 ChainVerifier verifier =
                         setup.copyProof().withTrusted(Optional.empty()).withRecoveries(recoveries);
                 return switch (Backup.assess(directory, verifier, progress())) {
-                    case Verdict.Verified(long blocks) ->
+                    case CopyVerdict.Verified(long blocks) ->
                             directory + ": good; " + blocks + " blocks";
-                    case Verdict.NeedsTrustedBlock unproven ->
+                    case CopyVerdict.NeedsTrustedBlock unproven ->
                             "%s: good; %d blocks. Its backups will be unproven: %s"
                                     .formatted(directory, unproven.heights(), unproven.problem());
-                    case Verdict.Refused refused ->
+                    case CopyVerdict.Refused refused ->
                             throw StoreException.corrupt(directory, refused.problem());
                 };
             }

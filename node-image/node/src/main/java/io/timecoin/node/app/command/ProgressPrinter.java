@@ -1,13 +1,13 @@
 package io.timecoin.node.app.command;
 
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Periodically prints the progress of the current pass of a command, with the estimated time that the pass still needs. */
-final class ProgressPrinter implements Progress {
+final class ProgressPrinter implements ProgressListener {
     /** A command that takes less prints nothing. */
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
 
@@ -27,7 +27,7 @@ final class ProgressPrinter implements Progress {
     }
 
     /** Returns a printer to the command's standard error. */
-    static Progress of(CommandSpec command) {
+    static ProgressListener of(CommandSpec command) {
         return new ProgressPrinter(command.commandLine().getErr()::println, System::nanoTime);
     }
 

@@ -5,14 +5,14 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ public record Archive(Path directory) {
     private static final String BLOCK_HASHES = "block-hashes";
 
     /** A new backup in the archive. */
-    public record Added(Path directory, Verdict verdict) {}
+    public record Added(Path directory, CopyVerdict verdict) {}
 
     /**
      * Backs up a data directory, then moves backups of a dropped branch aside and deletes the oldest ones. An unproven
@@ -64,18 +64,19 @@ public record Archive(Path directory) {
      *
      * @param keep how many backups to retain, including the new one
      */
-    public Added add(Path data, ChainVerifier verifier, Instant now, int keep, Progress progress) {
+    public Added add(
+            Path data, ChainVerifier verifier, Instant now, int keep, ProgressListener progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
             Hash genesis = verifier.genesis().hash();
             List<ArchivedBackup> earlier = readable(directory, genesis);
             StoreFiles.deleteTree(directory.resolve(UNFINISHED));
-            Verdict verdict = create(data, verifier, earlier, progress);
+            CopyVerdict verdict = create(data, verifier, earlier, progress);
             describe(directory.resolve(UNFINISHED), verifier.genesis());
             ArchivedBackup made =
                     ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
             switch (verdict) {
-                case Verdict.Verified _ -> retainAfterVerified(made, earlier, keep);
-                case Verdict.Unproven _ -> retainAfterUnproven(made, earlier, keep);
+                case CopyVerdict.Verified _ -> retainAfterVerified(made, earlier, keep);
+                case CopyVerdict.Unproven _ -> retainAfterUnproven(made, earlier, keep);
             }
             return new Added(made.directory(), verdict);
         } catch (IOException e) {
@@ -84,8 +85,11 @@ public record Archive(Path directory) {
     }
 
     /** Skips the signatures that the last verified backup has too. They would take hours of each run on an old chain. */
-    private Verdict create(
-            Path data, ChainVerifier verifier, List<ArchivedBackup> earlier, Progress progress) {
+    private CopyVerdict create(
+            Path data,
+            ChainVerifier verifier,
+            List<ArchivedBackup> earlier,
+            ProgressListener progress) {
         Path target = directory.resolve(UNFINISHED);
         Optional<Path> verified =
                 earlier.stream()

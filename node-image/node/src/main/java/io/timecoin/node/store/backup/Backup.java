@@ -9,7 +9,7 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.RestoredStore;
 import io.timecoin.node.store.SigningState;
 import io.timecoin.node.store.StorageFormats;
@@ -20,8 +20,8 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.verify.CopyVerdict;
 import io.timecoin.node.store.verify.CopyVerifier;
-import io.timecoin.node.store.verify.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,18 +42,18 @@ public final class Backup {
      * @param target a directory that holds no backup
      * @throws StoreException if the store is damaged; no backup is left then
      */
-    public static Verdict create(
-            Path directory, Path target, ChainVerifier verifier, Progress progress) {
+    public static CopyVerdict create(
+            Path directory, Path target, ChainVerifier verifier, ProgressListener progress) {
         return create(directory, target, verifier, _ -> false, progress);
     }
 
     /** Like the other {@code create}, but skips the signatures of the commit certificates that were verified before. */
-    static Verdict create(
+    static CopyVerdict create(
             Path directory,
             Path target,
             ChainVerifier verifier,
             Predicate<CommitCertificate> wasVerified,
-            Progress progress) {
+            ProgressListener progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(target);
                 Database source = open(directory, verifier.genesis())) {
             if (StoreFiles.exists(target)) {
@@ -61,7 +61,7 @@ public final class Backup {
             }
             Path unfinished = StoreFiles.prepareStaging(target);
             source.copyTo(unfinished, Column.CONSENSUS, done -> progress.report("the copy", done));
-            Verdict verdict;
+            CopyVerdict verdict;
             try (Database copy = Database.open(unfinished)) {
                 copy.verifyChecksums();
                 verdict = new CopyVerifier(directory, copy, wasVerified, progress).assess(verifier);
@@ -77,7 +77,8 @@ public final class Backup {
      *
      * @throws StoreException if the store is damaged
      */
-    public static Verdict assess(Path directory, ChainVerifier verifier, Progress progress) {
+    public static CopyVerdict assess(
+            Path directory, ChainVerifier verifier, ProgressListener progress) {
         try (Database source = open(directory, verifier.genesis())) {
             source.verifyChecksums();
             return new CopyVerifier(directory, source, _ -> false, progress).assess(verifier);
@@ -103,7 +104,7 @@ public final class Backup {
             StoreIdentity identity,
             ChainVerifier verifier,
             boolean forgetVotes,
-            Progress progress) {
+            ProgressListener progress) {
         try (DirectoryLock _ = DirectoryLock.acquire(directory);
                 Database source = open(backup, identity.genesis())) {
             SigningState kept =
@@ -135,7 +136,7 @@ public final class Backup {
             StoreIdentity identity,
             ChainVerifier verifier,
             SigningState kept,
-            Progress progress) {
+            ProgressListener progress) {
         try (Database database = Database.create(StoreFiles.prepareStaging(directory));
                 RestoredStore restored =
                         new RestoredStore(

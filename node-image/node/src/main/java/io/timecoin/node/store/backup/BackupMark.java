@@ -2,7 +2,7 @@ package io.timecoin.node.store.backup;
 
 import io.timecoin.api.file.Fsync;
 import io.timecoin.node.store.error.StoreException;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,14 +18,14 @@ public final class BackupMark {
     private BackupMark() {}
 
     /** Replaces the mark that an interrupted attempt may have left. */
-    static void write(Path backup, Verdict verdict) {
+    static void write(Path backup, CopyVerdict verdict) {
         try {
             Files.deleteIfExists(backup.resolve(VERIFIED));
             Files.deleteIfExists(backup.resolve(UNPROVEN));
             Fsync.file(
                     switch (verdict) {
-                        case Verdict.Verified _ -> Files.createFile(backup.resolve(VERIFIED));
-                        case Verdict.Unproven unproven ->
+                        case CopyVerdict.Verified _ -> Files.createFile(backup.resolve(VERIFIED));
+                        case CopyVerdict.Unproven unproven ->
                                 Files.writeString(
                                         backup.resolve(UNPROVEN), unproven.describe() + "\n");
                     });

@@ -14,7 +14,7 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.CommitWriter;
 import io.timecoin.node.store.ParallelAccumulator;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.SigningState;
 import io.timecoin.node.store.SnapshotVerifier;
 import io.timecoin.node.store.StorageFormats;
@@ -57,7 +57,11 @@ public final class Snapshot {
      * @throws StoreException if the store lacks the necessary blocks, or its UTXO set differs from the certified one
      */
     public static Summary export(
-            Path directory, Path file, Genesis genesis, OptionalLong height, Progress progress) {
+            Path directory,
+            Path file,
+            Genesis genesis,
+            OptionalLong height,
+            ProgressListener progress) {
         try (Database source = StoreFiles.openForReading(directory)) {
             StorageFormats.KNOWN.check(directory, source);
             StoreFiles.checkGenesis(directory, source, genesis.hash());
@@ -80,7 +84,7 @@ public final class Snapshot {
      *
      * @throws StoreException if it is invalid, with the reason
      */
-    public static Summary verify(Path file, ChainVerifier verifier, Progress progress) {
+    public static Summary verify(Path file, ChainVerifier verifier, ProgressListener progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file)) {
             SnapshotVerifier.VerifiedHead proven =
                     new SnapshotVerifier(file, verifier, progress).read(in, _ -> {});
@@ -109,7 +113,7 @@ public final class Snapshot {
             StoreIdentity identity,
             ChainVerifier verifier,
             boolean forgetVotes,
-            Progress progress) {
+            ProgressListener progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file);
                 DirectoryLock _ = DirectoryLock.acquire(directory)) {
             SigningState signingState =
@@ -132,7 +136,7 @@ public final class Snapshot {
             StoreIdentity identity,
             ChainVerifier verifier,
             SigningState signingState,
-            Progress progress) {
+            ProgressListener progress) {
         try (Database database = Database.createForBulkLoad(StoreFiles.prepareStaging(directory))) {
             SnapshotVerifier.VerifiedHead proven =
                     new SnapshotVerifier(file, verifier, progress)
@@ -174,12 +178,12 @@ public final class Snapshot {
             this.use = use;
         }
 
-        UtxoAccumulator read(SnapshotFile.In in, Hash certified, Progress progress) {
+        UtxoAccumulator read(SnapshotFile.In in, Hash certified, ProgressListener progress) {
             UtxoAccumulator sum = UtxoAccumulator.EMPTY;
             for (List<Utxo> page = page(in); !page.isEmpty(); page = page(in)) {
                 sum = sum.plus(ParallelAccumulator.of(page));
                 use.accept(page);
-                progress.report(Progress.UTXO_SET, page.getLast().outpoint().txid());
+                progress.report(ProgressListener.UTXO_SET, page.getLast().outpoint().txid());
             }
             if (in.readNumber(Long.MAX_VALUE) != count) {
                 throw StoreException.badSnapshot(file, "its output count is wrong");

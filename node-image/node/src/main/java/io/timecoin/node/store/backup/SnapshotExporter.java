@@ -8,7 +8,7 @@ import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ParallelAccumulator;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.StoreException;
@@ -39,7 +39,7 @@ final class SnapshotExporter {
     }
 
     /** Writes the snapshot in verification order, and checks the UTXO set against the certificate. */
-    long writeTo(SnapshotFile.Out out, Progress progress) throws IOException {
+    long writeTo(SnapshotFile.Out out, ProgressListener progress) throws IOException {
         out.writeRecord(genesis.hash().bytes());
         write(out, head);
         writeChanges(out);
@@ -74,15 +74,15 @@ final class SnapshotExporter {
     }
 
     /** Writes the headers from the one below the head down to the lowest stored block. */
-    private void writeHeaders(SnapshotFile.Out out, Progress progress) throws IOException {
+    private void writeHeaders(SnapshotFile.Out out, ProgressListener progress) throws IOException {
         for (long height = head.height() - 1; height >= store.lowest(); height--) {
             out.writeRecord(Bincode.encode(store.existingBlock(height).block().header()));
-            progress.report(Progress.HEADERS, 1 - (double) height / head.height());
+            progress.report(ProgressListener.HEADERS, 1 - (double) height / head.height());
         }
         out.end();
     }
 
-    private long writeOutputs(SnapshotFile.Out out, Progress progress) throws IOException {
+    private long writeOutputs(SnapshotFile.Out out, ProgressListener progress) throws IOException {
         long count = 0;
         UtxoAccumulator sum = UtxoAccumulator.EMPTY;
         for (List<Utxo> page = outputs.next(); !page.isEmpty(); page = outputs.next()) {
@@ -91,7 +91,7 @@ final class SnapshotExporter {
                 out.writeRecord(Bincode.encode(output));
                 count++;
             }
-            progress.report(Progress.UTXO_SET, page.getLast().outpoint().txid());
+            progress.report(ProgressListener.UTXO_SET, page.getLast().outpoint().txid());
         }
         out.end();
         out.writeNumber(count);

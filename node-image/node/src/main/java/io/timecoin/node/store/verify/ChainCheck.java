@@ -20,7 +20,7 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.ParallelAccumulator;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
@@ -301,7 +301,7 @@ final class ChainCheck {
             sum = sum.plus(ParallelAccumulator.of(page));
             out.accept(new VerifiedItem.Outputs(page));
             OutPoint reached = page.getLast().outpoint();
-            copy.progress().report(Progress.UTXO_SET, reached.txid());
+            copy.progress().report(ProgressListener.UTXO_SET, reached.txid());
             page = store.ledger().outputsFrom(LedgerCodec.after(Bincode.encode(reached)));
         }
         if (!sum.digest().equals(last.utxo())) {

@@ -2,7 +2,7 @@ package io.timecoin.node.store.verify;
 
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.store.ChainStore;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
@@ -22,7 +22,7 @@ record Copy(
         ChainStore store,
         RowReader rows,
         Predicate<CommitCertificate> wasVerified,
-        Progress progress) {
+        ProgressListener progress) {
     /** Returns the heights below this one at which the copy says that the membership changed. */
     List<Long> changesBelow(long height) {
         return rows

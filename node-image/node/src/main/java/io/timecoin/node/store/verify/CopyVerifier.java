@@ -6,7 +6,7 @@ import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
@@ -34,7 +34,7 @@ public final class CopyVerifier {
             Path directory,
             Database database,
             Predicate<CommitCertificate> wasVerified,
-            Progress progress) {
+            ProgressListener progress) {
         ChainStore store = readable(directory, () -> ChainStore.wrap(directory, database));
         this.copy = new Copy(directory, store, database.rows(), wasVerified, progress);
     }
@@ -79,21 +79,22 @@ public final class CopyVerifier {
      *
      * @throws StoreException if the copy is damaged
      */
-    public Verdict assess(ChainVerifier verifier) {
+    public CopyVerdict assess(ChainVerifier verifier) {
         try {
             Optional<VerifiedItem.Chain> chain = pass(verifier, false, _ -> {}).chain();
-            return new Verdict.Verified(chain.map(found -> found.head().height() + 1).orElse(0L));
+            return new CopyVerdict.Verified(
+                    chain.map(found -> found.head().height() + 1).orElse(0L));
         } catch (StoreException e) {
             requireIntact(e);
             return assessUnproven(verifier, e.problem());
         }
     }
 
-    private Verdict assessUnproven(ChainVerifier verifier, String problem) {
+    private CopyVerdict assessUnproven(ChainVerifier verifier, String problem) {
         ChainStore store = copy.store();
         Block head = store.existingBlock(store.height()).block();
         if (head.height() == 0) {
-            return new Verdict.Refused(store.verify(), problem);
+            return new CopyVerdict.Refused(store.verify(), problem);
         }
         Checkpoint trusted = new Checkpoint(head.height(), head.hash());
         boolean namesVoters = BlockTerms.membershipOf(head).isPresent();
@@ -103,12 +104,12 @@ public final class CopyVerifier {
                             verifier.withTrusted(Optional.of(trusted))
                                     .withTrustedVoters(!namesVoters),
                             pass -> pass.run(_ -> {}));
-            return new Verdict.NeedsTrustedBlock(
+            return new CopyVerdict.NeedsTrustedBlock(
                     trusted, problem, accepted.isUnproven() && !namesVoters);
         } catch (StoreException e) {
             requireIntact(e);
             // The passes have ended early, so they may have missed damage.
-            return new Verdict.Refused(store.verify(), e.problem());
+            return new CopyVerdict.Refused(store.verify(), e.problem());
         }
     }
 

@@ -11,7 +11,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.Housework;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.SignedChain;
 import java.io.PrintWriter;
@@ -111,9 +111,10 @@ class CopyCommandsTest {
         Archive archive = new Archive(folder.resolve("archive"));
         ChainVerifier verifier =
                 new ChainVerifier(chain.genesis(), new Ed25519(), Optional.empty(), List.of());
-        Path proven = archive.add(data, verifier, Instant.EPOCH, 1, Progress.NONE).directory();
+        Path proven =
+                archive.add(data, verifier, Instant.EPOCH, 1, ProgressListener.NONE).directory();
         Housework.loseChanges(data);
-        archive.add(data, verifier, Instant.EPOCH, 1, Progress.NONE);
+        archive.add(data, verifier, Instant.EPOCH, 1, ProgressListener.NONE);
 
         assertThat(run("restore", archive.directory().toString()))
                 .isEqualTo(NodeExitCode.DATA_REFUSED);

@@ -2,7 +2,7 @@ package io.timecoin.node.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ class ProgressPrinterTest {
     @Test
     void itTellsEveryFewSecondsWhatIsLeft() {
         for (int second = 0; second <= 8; second++) {
-            report(second, Progress.UTXO_SET, second / 12.0);
+            report(second, ProgressListener.UTXO_SET, second / 12.0);
         }
 
         assertThat(lines)

@@ -13,7 +13,7 @@ import io.timecoin.node.status.StatusCodec;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.LedgerAnswers;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.backup.Archive;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -226,7 +226,7 @@ class ReleasedNetworkTest {
                                 mirror.setup().copyProof(),
                                 AFTER_ARCHIVING,
                                 2,
-                                Progress.NONE)
+                                ProgressListener.NONE)
                         .directory();
 
         assertThat(Archive.findBackup(archive, mirror.setup().genesis().hash()))

@@ -7,7 +7,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainStore;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class ArchiveTest {
                         chain.proof(),
                         Instant.EPOCH.plus(Duration.ofDays(day)),
                         2,
-                        Progress.NONE)
+                        ProgressListener.NONE)
                 .directory();
     }
 

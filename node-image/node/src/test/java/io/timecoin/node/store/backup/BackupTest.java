@@ -12,7 +12,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreIdentity;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.StoredState;
@@ -20,7 +20,7 @@ import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import io.timecoin.node.sync.Checkpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +55,8 @@ class BackupTest {
     @Test
     void aRunningNodeIsCopiedAndGoesOn() {
         try (ChainStore running = openWith(4)) {
-            assertThat(Backup.create(data(), backup(), chain.proof(), Progress.NONE))
-                    .isEqualTo(new Verdict.Verified(4));
+            assertThat(Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE))
+                    .isEqualTo(new CopyVerdict.Verified(4));
             StoredState then =
                     new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.empty());
             chain.write(running, 2, RECORD);
@@ -76,7 +76,7 @@ class BackupTest {
     @Test
     void aRestoredNodeGoesOnFromTheCopyAndKnowsWhatItsKeyHasSigned() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         StoredState then =
                 new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD));
         try (ChainStore later = ChainStore.open(data(), chain.identity())) {
@@ -90,7 +90,7 @@ class BackupTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE)
+                                ProgressListener.NONE)
                         .aside()
                         .orElseThrow();
 
@@ -103,7 +103,7 @@ class BackupTest {
     @Test
     void anotherMasternodeMayBeginWithTheCopy() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         StoreIdentity other =
                 new StoreIdentity(
                         chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
@@ -116,7 +116,7 @@ class BackupTest {
                                         other,
                                         chain.proof(),
                                         false,
-                                        Progress.NONE)
+                                        ProgressListener.NONE)
                                 .aside())
                 .isEmpty();
 
@@ -131,7 +131,7 @@ class BackupTest {
     @Test
     void aCopyThatTheMasternodesHaveNotCertifiedIsRefused() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         ChainVerifier nobodySigned = chain.proof((_, _, _) -> false, Optional.empty());
 
         assertRefused(
@@ -143,13 +143,13 @@ class BackupTest {
                                 chain.identity(),
                                 nobodySigned,
                                 false,
-                                Progress.NONE));
+                                ProgressListener.NONE));
     }
 
     @Test
     void aCopyWithOtherOutputsThanItsHeadIsRefused() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         try (Database copy = Database.open(backup().resolve("chain"))) {
             copy.write(
                     writes -> writes.delete(Column.UTXOS, Bincode.encode(anOutput().outpoint())));
@@ -164,45 +164,55 @@ class BackupTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE));
+                                ProgressListener.NONE));
     }
 
     @Test
     void aCopyWithoutTheTrustedBlockIsRefused() {
         openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         Hash second = chain.commits().get(2).block().block().hash();
 
         ChainVerifier right = chain.proof(Optional.of(new Checkpoint(2, second)));
-        Backup.restore(backup(), data(), chain.identity(), right, false, Progress.NONE);
+        Backup.restore(backup(), data(), chain.identity(), right, false, ProgressListener.NONE);
         ChainVerifier wrong = chain.proof(Optional.of(new Checkpoint(1, second)));
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
                 () ->
                         Backup.restore(
-                                backup(), data(), chain.identity(), wrong, false, Progress.NONE));
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                wrong,
+                                false,
+                                ProgressListener.NONE));
         ChainVerifier later = chain.proof(Optional.of(new Checkpoint(3, second)));
         assertThatThrownBy(() ->
                         Backup.restore(
-                                backup(), data(), chain.identity(), later, false, Progress.NONE))
+                                backup(),
+                                data(),
+                                chain.identity(),
+                                later,
+                                false,
+                                ProgressListener.NONE))
                 .hasMessageContaining("it ends at block 2, below the trusted block 3");
     }
 
     @Test
     void aBackupIsNeverOverwritten() {
         openWith(1).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Backup.create(data(), backup(), chain.proof(), Progress.NONE));
+                () -> Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE));
     }
 
     @Test
     void nothingIsCopiedFromWhereThereIsNothing() {
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Backup.create(data(), backup(), chain.proof(), Progress.NONE));
+                () -> Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE));
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
                 () ->
@@ -212,13 +222,13 @@ class BackupTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE));
+                                ProgressListener.NONE));
     }
 
     @Test
     void aRunningNodesDataAreNotReplaced() {
         openWith(1).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         try (ChainStore running = ChainStore.open(data(), chain.identity())) {
             assertRefused(
                     StoreException.Reason.IN_USE,
@@ -229,7 +239,7 @@ class BackupTest {
                                     chain.identity(),
                                     chain.proof(),
                                     false,
-                                    Progress.NONE));
+                                    ProgressListener.NONE));
             assertThat(running.verify()).isEqualTo(1);
         }
     }
@@ -237,7 +247,7 @@ class BackupTest {
     @Test
     void theCopyOfAnotherNetworkIsRefusedAndTheDataStay() {
         openWith(2).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         StoreIdentity foreign =
                 new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
 
@@ -245,7 +255,12 @@ class BackupTest {
                 StoreException.Reason.FOREIGN_GENESIS,
                 () ->
                         Backup.restore(
-                                backup(), data(), foreign, chain.proof(), false, Progress.NONE));
+                                backup(),
+                                data(),
+                                foreign,
+                                chain.proof(),
+                                false,
+                                ProgressListener.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(2);
@@ -255,7 +270,7 @@ class BackupTest {
     @Test
     void aDamagedCopyIsRefusedAndTheDataStay() throws IOException {
         openWith(2).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         for (Path file : files(backup().resolve("chain"), ".sst")) {
             byte[] content = Files.readAllBytes(file);
             content[content.length / 4] ^= 1;
@@ -271,7 +286,7 @@ class BackupTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE));
+                                ProgressListener.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.verify()).isEqualTo(2);
@@ -281,7 +296,7 @@ class BackupTest {
     @Test
     void votesThatCannotBeReadAreOnlyForgottenOnRequest() throws IOException {
         openWith(2).close();
-        Backup.create(data(), backup(), chain.proof(), Progress.NONE);
+        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
         Files.delete(data().resolve("chain/CURRENT"));
 
         assertRefused(
@@ -293,8 +308,9 @@ class BackupTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE));
-        Backup.restore(backup(), data(), chain.identity(), chain.proof(), true, Progress.NONE);
+                                ProgressListener.NONE));
+        Backup.restore(
+                backup(), data(), chain.identity(), chain.proof(), true, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.load().head()).contains(chain.head());
@@ -307,8 +323,8 @@ class BackupTest {
         Files.createDirectories(backup().resolve("chain.new"));
         Files.writeString(backup().resolve("chain.new/CURRENT"), "half");
 
-        assertThat(Backup.create(data(), backup(), chain.proof(), Progress.NONE))
-                .isEqualTo(new Verdict.Verified(2));
+        assertThat(Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE))
+                .isEqualTo(new CopyVerdict.Verified(2));
     }
 
     @Test

@@ -17,7 +17,7 @@ import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.simulation.Seeds;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.Housework;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.VerifiedItem;
@@ -165,7 +165,12 @@ class OneWrongItemTest {
                 case UNPROVEN -> Housework.loseChanges(chain.writeTo(data, lowest));
                 case FROM_SNAPSHOT ->
                         Snapshot.restore(
-                                export(), data, chain.identity(), verifier(), false, Progress.NONE);
+                                export(),
+                                data,
+                                chain.identity(),
+                                verifier(),
+                                false,
+                                ProgressListener.NONE);
             }
             return data;
         }
@@ -177,7 +182,7 @@ class OneWrongItemTest {
                     file,
                     chain.genesis(),
                     OptionalLong.empty(),
-                    Progress.NONE);
+                    ProgressListener.NONE);
             return file;
         }
 
@@ -205,14 +210,14 @@ class OneWrongItemTest {
                             chain.identity(),
                             verifier(),
                             false,
-                            Progress.NONE));
+                            ProgressListener.NONE));
         }
 
         /** Returns the items that a restore would store, or empty if it is refused. */
         Optional<List<VerifiedItem>> verify(Database copy) {
             List<VerifiedItem> items = new ArrayList<>();
             try {
-                new CopyVerifier(directory, copy, _ -> false, Progress.NONE)
+                new CopyVerifier(directory, copy, _ -> false, ProgressListener.NONE)
                         .verify(
                                 verifier(),
                                 pass -> {
@@ -266,7 +271,7 @@ class OneWrongItemTest {
                             run.verifier(),
                             Instant.EPOCH,
                             2,
-                            Progress.NONE);
+                            ProgressListener.NONE);
                     run.chain.pay(1);
                     Path newest =
                             archive.add(
@@ -274,7 +279,7 @@ class OneWrongItemTest {
                                             run.verifier(),
                                             Instant.EPOCH,
                                             2,
-                                            Progress.NONE)
+                                            ProgressListener.NONE)
                                     .directory();
                     // These columns decide which backup is chosen.
                     tryRows(
@@ -439,7 +444,7 @@ class OneWrongItemTest {
                                             run.chain.identity(),
                                             run.verifier(),
                                             false,
-                                            Progress.NONE);
+                                            ProgressListener.NONE);
                     Map<Column, Map<Bytes, Bytes>> clean = run.outcome(restore).orElseThrow();
                     Bytes whole = read(file);
                     List<Bytes> records = records(whole);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
@@ -123,7 +123,7 @@ class RestoredColumnsTest {
                 chain.identity(),
                 chain.verifier(),
                 false,
-                Progress.NONE);
+                ProgressListener.NONE);
         return StoreRows.of(folder.resolve(name));
     }
 }

@@ -14,7 +14,7 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.Housework;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreIdentity;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.db.DamagedStore;
@@ -75,11 +75,11 @@ class SnapshotTest {
 
     private Snapshot.Summary export() {
         written().close();
-        return Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE);
+        return Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
     }
 
     private void restore(ChainVerifier verifier) {
-        Snapshot.restore(file(), elsewhere(), other(), verifier, false, Progress.NONE);
+        Snapshot.restore(file(), elsewhere(), other(), verifier, false, ProgressListener.NONE);
     }
 
     private void assertNothingBegun() {
@@ -91,13 +91,14 @@ class SnapshotTest {
     void aNodeBeginsWithTheSnapshotOfARunningOne() {
         try (ChainStore running = written()) {
             Snapshot.Summary made =
-                    Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE);
+                    Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
 
             assertThat(made)
                     .isEqualTo(
                             new Snapshot.Summary(
                                     3, chain.head().hash(), chain.head().utxo().digest(), 4));
-            assertThat(Snapshot.verify(file(), chain.proof(), Progress.NONE)).isEqualTo(made);
+            assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE))
+                    .isEqualTo(made);
             restore(chain.proof());
 
             assertThat(running.verify()).isEqualTo(4);
@@ -144,11 +145,12 @@ class SnapshotTest {
         written().close();
 
         Snapshot.Summary made =
-                Snapshot.export(data(), file(), chain.genesis(), OptionalLong.of(2), Progress.NONE);
+                Snapshot.export(
+                        data(), file(), chain.genesis(), OptionalLong.of(2), ProgressListener.NONE);
 
         assertThat(made.outputs()).isEqualTo(3);
         assertThat(made.utxo()).isEqualTo(chain.commits().get(2).after().utxo().digest());
-        assertThat(Snapshot.verify(file(), chain.proof(), Progress.NONE)).isEqualTo(made);
+        assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE)).isEqualTo(made);
     }
 
     @Test
@@ -164,7 +166,7 @@ class SnapshotTest {
                                     file(),
                                     chain.genesis(),
                                     OptionalLong.of(height),
-                                    Progress.NONE));
+                                    ProgressListener.NONE));
         }
         assertThat(file()).doesNotExist();
     }
@@ -178,7 +180,9 @@ class SnapshotTest {
 
         assertRefused(
                 StoreException.Reason.CORRUPT,
-                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE));
+                () ->
+                        Snapshot.export(
+                                data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE));
         assertThat(directory).isDirectoryNotContaining("glob:**snapshot*");
     }
 
@@ -211,7 +215,7 @@ class SnapshotTest {
         assertRefused(StoreException.Reason.NOT_TRUSTED, () -> restore(chain.proof()));
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
-                () -> Snapshot.verify(file(), chain.proof(), Progress.NONE));
+                () -> Snapshot.verify(file(), chain.proof(), ProgressListener.NONE));
         assertNothingBegun();
     }
 
@@ -257,7 +261,7 @@ class SnapshotTest {
                                 another.identity(),
                                 another.proof(),
                                 false,
-                                Progress.NONE));
+                                ProgressListener.NONE));
         assertNothingBegun();
     }
 
@@ -273,12 +277,12 @@ class SnapshotTest {
                         Snapshot.verify(
                                 file(),
                                 chain.proof(Optional.of(new Checkpoint(2, first))),
-                                Progress.NONE));
+                                ProgressListener.NONE));
         assertThatThrownBy(() ->
                         Snapshot.verify(
                                 file(),
                                 chain.proof(Optional.of(new Checkpoint(99, first))),
-                                Progress.NONE))
+                                ProgressListener.NONE))
                 .hasMessageContaining("below the trusted block 99");
     }
 
@@ -287,17 +291,18 @@ class SnapshotTest {
         try (ChainStore store = written()) {
             Housework.prune(store, 2);
         }
-        Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE);
+        Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
         Hash first = chain.commits().get(1).block().block().hash();
 
-        assertThat(Snapshot.verify(file(), chain.proof(), Progress.NONE).height()).isEqualTo(3);
+        assertThat(Snapshot.verify(file(), chain.proof(), ProgressListener.NONE).height())
+                .isEqualTo(3);
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
                 () ->
                         Snapshot.verify(
                                 file(),
                                 chain.proof(Optional.of(new Checkpoint(1, first))),
-                                Progress.NONE));
+                                ProgressListener.NONE));
     }
 
     @Test
@@ -306,10 +311,14 @@ class SnapshotTest {
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Snapshot.export(data(), file(), chain.genesis(), NEWEST, Progress.NONE));
+                () ->
+                        Snapshot.export(
+                                data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE));
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
-                () -> Snapshot.verify(directory.resolve("none"), chain.proof(), Progress.NONE));
+                () ->
+                        Snapshot.verify(
+                                directory.resolve("none"), chain.proof(), ProgressListener.NONE));
     }
 
     @Test
@@ -320,7 +329,8 @@ class SnapshotTest {
         }
 
         Snapshot.Restored restored =
-                Snapshot.restore(file(), elsewhere(), other(), chain.proof(), false, Progress.NONE);
+                Snapshot.restore(
+                        file(), elsewhere(), other(), chain.proof(), false, ProgressListener.NONE);
 
         assertThat(restored.aside()).hasValueSatisfying(aside -> assertThat(aside).exists());
         try (ChainStore store = ChainStore.open(elsewhere(), other());

@@ -13,11 +13,11 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.MetaKeys;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import io.timecoin.node.sync.Checkpoint;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,28 +48,29 @@ class UnprovenBackupTest {
         return folder.resolve("restored");
     }
 
-    private Verdict backUpPruned(long lowest) {
+    private CopyVerdict backUpPruned(long lowest) {
         Housework.loseChanges(chain.writeTo(data(), lowest));
-        return Backup.create(data(), backup(), chain.verifier(), Progress.NONE);
+        return Backup.create(data(), backup(), chain.verifier(), ProgressListener.NONE);
     }
 
     /** Blocks 3 and 4 change the membership, and the head is 10. */
-    private Verdict backUp() {
+    private CopyVerdict backUp() {
         chain.activate(RuleSet.THIRD).seat("new").pay(6);
         return backUpPruned(7);
     }
 
     private void restore(ChainVerifier verifier) {
-        Backup.restore(backup(), restored(), chain.identity(), verifier, false, Progress.NONE);
+        Backup.restore(
+                backup(), restored(), chain.identity(), verifier, false, ProgressListener.NONE);
     }
 
     @Test
     void itIsWrittenAndMarkedAndNamesTheBlockToTrust() {
-        Verdict verdict = backUp();
+        CopyVerdict verdict = backUp();
 
         assertThat(verdict)
                 .isEqualTo(
-                        new Verdict.NeedsTrustedBlock(
+                        new CopyVerdict.NeedsTrustedBlock(
                                 chain.trusting(10).trusted().orElseThrow(),
                                 "it does not prove its voters (block 3 changed the masternodes, and was pruned)",
                                 false));
@@ -136,8 +137,8 @@ class UnprovenBackupTest {
                                 new Write.SaveLostChange(chain.block(3)),
                                 new Write.SaveLostChange(chain.block(4))));
             }
-            assertThat(Backup.assess(directory, chain.verifier(), Progress.NONE))
-                    .isEqualTo(new Verdict.Verified(11));
+            assertThat(Backup.assess(directory, chain.verifier(), ProgressListener.NONE))
+                    .isEqualTo(new CopyVerdict.Verified(11));
         }
     }
 
@@ -156,7 +157,7 @@ class UnprovenBackupTest {
     void noBlockProvesTheVotersAfterAHeadThatChangedThem() {
         chain.activate(RuleSet.THIRD).seat("one").pay(2).seat("two");
 
-        assertThat(backUpPruned(6)).isInstanceOf(Verdict.Refused.class);
+        assertThat(backUpPruned(6)).isInstanceOf(CopyVerdict.Refused.class);
         assertThatThrownBy(() -> restore(chain.trusting(8)))
                 .hasMessageContaining("use a later backup");
     }
@@ -168,7 +169,7 @@ class UnprovenBackupTest {
 
         assertThat(backUpPruned(4))
                 .isInstanceOfSatisfying(
-                        Verdict.Unproven.class,
+                        CopyVerdict.Unproven.class,
                         verdict -> assertThat(verdict.describe()).endsWith(" --trust-voters"));
         assertThatThrownBy(() -> restore(chain.trusting(5)))
                 .hasMessageContaining("add --trust-voters");
@@ -182,11 +183,11 @@ class UnprovenBackupTest {
     @Test
     void aPrunedRewindBlockIsKeptAndWithoutItATrustedBlockProvesTheBranch() {
         chain.activate(RuleSet.THIRD).rewind().pay(4).writeTo(data(), 6);
-        assertThat(Backup.assess(data(), chain.verifier(), Progress.NONE))
-                .isEqualTo(new Verdict.Verified(8));
+        assertThat(Backup.assess(data(), chain.verifier(), ProgressListener.NONE))
+                .isEqualTo(new CopyVerdict.Verified(8));
 
         Housework.loseChanges(data());
-        Backup.create(data(), backup(), chain.verifier(), Progress.NONE);
+        Backup.create(data(), backup(), chain.verifier(), ProgressListener.NONE);
         restore(chain.trusting(7));
 
         try (ChainStore store = ChainStore.open(restored(), chain.identity())) {
@@ -198,11 +199,15 @@ class UnprovenBackupTest {
     void aPrunedRecoveryIsKeptAndMustBeAccepted() {
         chain.activate(RuleSet.THIRD).recover().pay(3).writeTo(data(), 5);
 
-        assertThat(Backup.assess(data(), chain.verifier(), Progress.NONE))
-                .isEqualTo(new Verdict.Verified(7));
-        assertThat(Backup.assess(data(), chain.verifier().withRecoveries(List.of()), Progress.NONE))
+        assertThat(Backup.assess(data(), chain.verifier(), ProgressListener.NONE))
+                .isEqualTo(new CopyVerdict.Verified(7));
+        assertThat(
+                        Backup.assess(
+                                data(),
+                                chain.verifier().withRecoveries(List.of()),
+                                ProgressListener.NONE))
                 .isInstanceOfSatisfying(
-                        Verdict.Unproven.class,
+                        CopyVerdict.Unproven.class,
                         verdict ->
                                 assertThat(verdict.describe()).contains("belongs to a recovery"));
     }
@@ -227,7 +232,8 @@ class UnprovenBackupTest {
     }
 
     private Path add(Archive archive, Path data, int keep) {
-        return archive.add(data, chain.verifier(), Instant.EPOCH, keep, Progress.NONE).directory();
+        return archive.add(data, chain.verifier(), Instant.EPOCH, keep, ProgressListener.NONE)
+                .directory();
     }
 
     @Test
@@ -237,8 +243,8 @@ class UnprovenBackupTest {
         ChainVerifier refusing =
                 new ChainVerifier(chain.genesis(), (_, _, _) -> false, Optional.empty(), List.of());
 
-        assertThat(archive.add(data(), refusing, Instant.EPOCH, 2, Progress.NONE).verdict())
-                .isEqualTo(new Verdict.Verified(3));
+        assertThat(archive.add(data(), refusing, Instant.EPOCH, 2, ProgressListener.NONE).verdict())
+                .isEqualTo(new CopyVerdict.Verified(3));
         CommitCertificate old = chain.block(1).certificate();
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             store.write(
@@ -249,9 +255,14 @@ class UnprovenBackupTest {
         }
         for (int run = 0; run < 2; run++) {
             assertThat(
-                            archive.add(data(), chain.verifier(), Instant.EPOCH, 2, Progress.NONE)
+                            archive.add(
+                                            data(),
+                                            chain.verifier(),
+                                            Instant.EPOCH,
+                                            2,
+                                            ProgressListener.NONE)
                                     .verdict())
-                    .isInstanceOf(Verdict.Refused.class);
+                    .isInstanceOf(CopyVerdict.Refused.class);
         }
     }
 }

@@ -23,14 +23,14 @@ import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.CommitWriter;
 import io.timecoin.node.store.LedgerAnswers;
 import io.timecoin.node.store.MetaKeys;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
-import io.timecoin.node.store.verify.Verdict;
+import io.timecoin.node.store.verify.CopyVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,8 @@ class VerifiedRestoreTest {
     }
 
     private void restore(ChainVerifier verifier) {
-        Backup.restore(data(), restored(), chain.identity(), verifier, false, Progress.NONE);
+        Backup.restore(
+                data(), restored(), chain.identity(), verifier, false, ProgressListener.NONE);
     }
 
     private ChainStore writeAndRestore() {
@@ -79,9 +80,14 @@ class VerifiedRestoreTest {
     private void assertRefusedAndUnverified(String problem) {
         assertThatThrownBy(() -> restore(chain.verifier())).hasMessageContaining(problem);
         assertThat(restored()).isDirectoryNotContaining("glob:**/chain*");
-        assertThat(Backup.create(data(), folder.resolve("backup"), chain.verifier(), Progress.NONE))
+        assertThat(
+                        Backup.create(
+                                data(),
+                                folder.resolve("backup"),
+                                chain.verifier(),
+                                ProgressListener.NONE))
                 .isInstanceOfSatisfying(
-                        Verdict.Refused.class,
+                        CopyVerdict.Refused.class,
                         refused -> assertThat(refused.problem()).contains(problem));
     }
 
@@ -92,8 +98,13 @@ class VerifiedRestoreTest {
         chain.writeTo(data(), lowest);
         List<String> passes = new ArrayList<>();
 
-        assertThat(Backup.create(data(), folder.resolve("backup"), chain.verifier(), Progress.NONE))
-                .isEqualTo(new Verdict.Verified(chain.height() + 1));
+        assertThat(
+                        Backup.create(
+                                data(),
+                                folder.resolve("backup"),
+                                chain.verifier(),
+                                ProgressListener.NONE))
+                .isEqualTo(new CopyVerdict.Verified(chain.height() + 1));
         Backup.restore(
                 folder.resolve("backup"),
                 restored(),
@@ -381,9 +392,10 @@ class VerifiedRestoreTest {
                 file,
                 chain.genesis(),
                 OptionalLong.empty(),
-                Progress.NONE);
+                ProgressListener.NONE);
 
-        Snapshot.restore(file, data(), chain.identity(), chain.verifier(), false, Progress.NONE);
+        Snapshot.restore(
+                file, data(), chain.identity(), chain.verifier(), false, ProgressListener.NONE);
 
         restore(chain.verifier());
         for (Path directory : List.of(data(), restored())) {
@@ -399,8 +411,13 @@ class VerifiedRestoreTest {
     void aStoreThatHasNoBlockYetIsCopiedAndRestored() {
         ChainStore.open(data(), chain.identity()).close();
 
-        assertThat(Backup.create(data(), folder.resolve("backup"), chain.verifier(), Progress.NONE))
-                .isEqualTo(new Verdict.Verified(0));
+        assertThat(
+                        Backup.create(
+                                data(),
+                                folder.resolve("backup"),
+                                chain.verifier(),
+                                ProgressListener.NONE))
+                .isEqualTo(new CopyVerdict.Verified(0));
         restore(chain.verifier());
 
         assertThat(StoreSummary.read(restored()).head()).isEmpty();

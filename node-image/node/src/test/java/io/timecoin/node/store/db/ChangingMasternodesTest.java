@@ -13,7 +13,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.MetaKeys;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
@@ -60,10 +60,11 @@ class ChangingMasternodesTest {
     void aSnapshotProvesWhoHasJoined() {
         written().close();
         Path file = directory.resolve("snapshot");
-        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), Progress.NONE);
+        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
-        Snapshot.restore(file, elsewhere, chain.identity(), chain.proof(), false, Progress.NONE);
+        Snapshot.restore(
+                file, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -75,9 +76,10 @@ class ChangingMasternodesTest {
     void aCopyIsBelievedWithTheMasternodesThatItsBlocksLeadToAndNoOthers() {
         written().close();
         Path backup = directory.resolve("backup");
-        Backup.create(data(), backup, chain.proof(), Progress.NONE);
+        Backup.create(data(), backup, chain.proof(), ProgressListener.NONE);
         Path elsewhere = directory.resolve("elsewhere");
-        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false, Progress.NONE);
+        Backup.restore(
+                backup, elsewhere, chain.identity(), chain.proof(), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -92,7 +94,7 @@ class ChangingMasternodesTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE))
+                                ProgressListener.NONE))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("does not match its blocks");
     }

@@ -8,7 +8,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
-import io.timecoin.node.store.Progress;
+import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StorageFormats;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.TestChain;
@@ -50,7 +50,7 @@ class RecoveredStoreTest {
     void aSnapshotIsRestoredOnlyIfTheRecordIsAccepted() {
         RecoveryId id = recovered();
         Path file = directory.resolve("snapshot");
-        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), Progress.NONE);
+        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), ProgressListener.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
         assertThatThrownBy(() ->
@@ -60,9 +60,10 @@ class RecoveredStoreTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE))
+                                ProgressListener.NONE))
                 .hasMessageContaining("block 3 belongs to a recovery");
-        Snapshot.restore(file, elsewhere, chain.identity(), accepting(id), false, Progress.NONE);
+        Snapshot.restore(
+                file, elsewhere, chain.identity(), accepting(id), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             assertThat(store.load().membership()).contains(chain.membership());
@@ -74,7 +75,7 @@ class RecoveredStoreTest {
     void aBackupIsRestoredOnlyIfTheRecordIsAcceptedAndCanBeRebuilt() {
         RecoveryId id = recovered();
         Path backup = directory.resolve("backup");
-        Backup.create(data(), backup, chain.proof(), Progress.NONE);
+        Backup.create(data(), backup, chain.proof(), ProgressListener.NONE);
         Path elsewhere = directory.resolve("elsewhere");
 
         assertThatThrownBy(() ->
@@ -84,9 +85,10 @@ class RecoveredStoreTest {
                                 chain.identity(),
                                 chain.proof(),
                                 false,
-                                Progress.NONE))
+                                ProgressListener.NONE))
                 .hasMessageContaining("block 3 belongs to a recovery");
-        Backup.restore(backup, elsewhere, chain.identity(), accepting(id), false, Progress.NONE);
+        Backup.restore(
+                backup, elsewhere, chain.identity(), accepting(id), false, ProgressListener.NONE);
 
         try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
             store.rebuild(chain.genesis());

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 
 /** Configures the nodes of a generated run as its seed decides, also those that are added later. */
-public final class NodeSetup {
+public final class GeneratedSetup {
     /** Shares of a core. */
     private static final List<Double> SPEEDS = List.of(1.0, 0.3, 0.1);
 
@@ -32,7 +32,7 @@ public final class NodeSetup {
     private final Capacity capacity;
     private final Optional<RuleSettings> rules;
 
-    public NodeSetup(VirtualNetwork network, Random random, Set<Feature> features) {
+    public GeneratedSetup(VirtualNetwork network, Random random, Set<Feature> features) {
         this.network = network;
         this.random = random;
         this.speed = any(SPEEDS);

@@ -3,15 +3,15 @@ package io.timecoin.node.store.verify;
 import io.timecoin.node.sync.Checkpoint;
 
 /** Whether a restore would accept an intact copy. */
-public sealed interface Verdict {
+public sealed interface CopyVerdict {
     /** Returns the number of heights in the copy, including pruned ones. */
     long heights();
 
     /** A restore with the same settings accepts it, and needs no trusted block. */
-    record Verified(long heights) implements Verdict {}
+    record Verified(long heights) implements CopyVerdict {}
 
     /** A restore does not accept it as it is. */
-    sealed interface Unproven extends Verdict {
+    sealed interface Unproven extends CopyVerdict {
         /** Returns the cause and what a restore needs, as a clause that begins with "unproven". */
         String describe();
     }

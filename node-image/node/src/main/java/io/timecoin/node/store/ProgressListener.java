@@ -4,8 +4,8 @@ import io.timecoin.node.crypto.Hash;
 
 /** Receives the progress of a long pass over a store or a snapshot. It is called often, so it must be cheap. */
 @FunctionalInterface
-public interface Progress {
-    Progress NONE = (_, _) -> {};
+public interface ProgressListener {
+    ProgressListener NONE = (_, _) -> {};
 
     String UTXO_SET = "the UTXO set";
     String HEADERS = "the headers";

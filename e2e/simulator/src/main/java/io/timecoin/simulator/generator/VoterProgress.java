@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Demands progress of each honest voter once the faults have ended, and restarts none for it. Blocks and payments need only a quorum, so they
  * hide a voter that has stopped for good.
  */
-public final class Progress {
+public final class VoterProgress {
     /** The payments that {@link #requireApprovals} may need. */
     public static final int ATTEMPTS = 12;
 
@@ -48,7 +48,7 @@ public final class Progress {
     private final VirtualNetwork network;
     private final FreshPayments payments;
 
-    public Progress(Simulation simulation, VirtualNetwork network, FreshPayments payments) {
+    public VoterProgress(Simulation simulation, VirtualNetwork network, FreshPayments payments) {
         this.simulation = simulation;
         this.network = network;
         this.payments = payments;
