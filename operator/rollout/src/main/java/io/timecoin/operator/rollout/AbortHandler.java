@@ -5,6 +5,8 @@ import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.Optional;
 
@@ -15,45 +17,38 @@ final class AbortHandler {
     private AbortHandler() {}
 
     /** Turns the rollout into a rollback, or emits the refusal. The status then holds the result, not the annotation. */
-    static void handle(ReconcileContext context) {
-        Optional<RolloutStatus> last = context.rollout();
-        if (last.isEmpty()) {
-            return;
+    static Step handle(ReconcileContext context) {
+        if (context.rollout().isEmpty()) {
+            return Step.of(context);
         }
+        RolloutStatus last = context.rollout().get();
         String value = context.input().annotations().get(AbortAnnotation.ANNOTATION);
-        context.change(next -> next.staleAbort(value));
-        if (value == null
-                || !AbortAnnotation.isPending(last.get(), context.input().annotations())) {
-            return;
+        Step noted = Step.of(context, RolloutState::noteAbortAnnotation);
+        if (value == null || !AbortAnnotation.isPending(last, context.input().annotations())) {
+            return noted;
         }
         Optional<String> refusal =
-                Promotions.names(last.get(), value)
+                Promotions.names(last, value)
                         ? AbortAnnotation.refusal(context.input().previous())
-                        : Optional.of(
-                                "the revision of the last rollout is " + last.get().revision());
-        refusal.ifPresentOrElse(
-                reason ->
-                        context.emit(
-                                EventReason.ABORT_REFUSED,
-                                "%s: %s is ignored: %s"
-                                        .formatted(AbortAnnotation.ANNOTATION, value, reason)),
-                () -> abort(context, last.get()));
+                        : Optional.of("the revision of the last rollout is " + last.revision());
+        return refusal.map(reason ->
+                        "%s: %s is ignored: %s"
+                                .formatted(AbortAnnotation.ANNOTATION, value, reason))
+                .map(message -> noted.emit(EventReason.ABORT_REFUSED, message))
+                .orElseGet(() -> noted.then(next -> abort(next, last)));
     }
 
-    private static void abort(ReconcileContext context, RolloutStatus rollout) {
-        boolean isRollingBack = context.active().isPresent() && context.isRollback();
+    private static Step abort(ReconcileContext context, RolloutStatus rollout) {
         String failure = rollout.failure();
         String cause = failure == null ? CAUSE : CAUSE + " after a failure: " + failure;
-        context.change(next ->
-                next.abortedAt(context.now())
-                        .failure(rollout.abortedAt() == null ? cause : failure));
-        context.changeHistory(history -> history.withFailed(rollout.revision()));
-        if (!isRollingBack) {
-            RolloutFailureHandler.beginRollback(context);
-        }
-        context.emit(
-                EventReason.ROLLOUT_ABORTED,
-                "%s is aborted; the masternodes return to the stable revision of %s"
-                        .formatted(RolloutText.change(rollout), context.target().image()));
+        Step aborted =
+                Step.of(context, state -> state.abort(cause))
+                        .emit(
+                                EventReason.ROLLOUT_ABORTED,
+                                "%s is aborted; the masternodes return to the stable revision of %s"
+                                        .formatted(
+                                                RolloutText.change(rollout),
+                                                context.stable().orElseThrow().image()));
+        return context.isRollback() ? aborted : aborted.then(RolloutFailureHandler::beginRollback);
     }
 }

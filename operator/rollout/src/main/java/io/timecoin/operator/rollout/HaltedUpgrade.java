@@ -10,11 +10,11 @@ import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.Optional;
 
 /**
  * Handles the upgrade of a chain that halted because voters outside the rollout are gone. No image can restore block
@@ -29,32 +29,32 @@ final class HaltedUpgrade {
 
     private HaltedUpgrade() {}
 
-    /** Returns the transition that overrides the gates; empty if they decide as usual. */
-    static Optional<Transition> evaluate(ReconcileContext context) {
+    /** Overrides the gates, or leaves the next move open if they decide as usual. */
+    static Step evaluate(ReconcileContext context) {
         if (context.stable().isEmpty()
+                || context.isRollback()
                 || context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
                 || !runsEverywhere(context)) {
-            return Optional.empty();
+            return Step.of(context);
         }
         if (isRecovered(context)) {
-            return Optional.of(new Transition.Succeed());
+            return RolloutEnd.complete(context);
         }
-        if (!wasHalted(context) || !lacksVoters(context.network())) {
-            return Optional.empty();
+        Network network = context.network();
+        if (!wasHalted(context) || !lacksVoters(network)) {
+            return Step.of(context);
         }
-        context.change(next -> next.deadlineAt(null));
-        return Optional.of(
-                context.waitFor(
+        return Step.of(context, RolloutState::suspendDeadline)
+                .waitFor(
                         new Obstacle(
-                                QuorumBudget.describeWithAdvice(context.network()),
-                                QuorumBudget.votersNotLive(context.network())),
-                        WaitReason.QUORUM_LOST));
+                                QuorumBudget.describeWithAdvice(network),
+                                QuorumBudget.votersNotLive(network)),
+                        WaitReason.QUORUM_LOST);
     }
 
     private static boolean runsEverywhere(ReconcileContext context) {
         return Gates.evaluate(
-                        ProgressDeadline.gateContext(
-                                context, FinalGate.checkedNames(context), false),
+                        GateChecks.of(context, GateChecks.wholeNetwork(context), false),
                         EnumSet.of(GateName.VERSION))
                 .isPassed();
     }

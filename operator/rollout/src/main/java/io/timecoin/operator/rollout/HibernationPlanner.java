@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which masternodes may hibernate now, and which of them are stopped without a graceful shutdown.
@@ -23,16 +24,20 @@ final class HibernationPlanner {
     private HibernationPlanner() {}
 
     /**
-     * Stops all masternodes immediately if the network hibernates and has all voters of its chain. A shared chain
-     * continues, so there they shut down gracefully, one at a time.
+     * Stops the unresponsive ones of the hibernated masternodes immediately, and all if the network hibernates and has all
+     * voters of its chain. A shared chain continues, so there they shut down gracefully, one at a time.
      */
-    static void stopAllIfHibernating(ReconcileContext context) {
+    static List<Action.Terminate> terminations(ReconcileContext context, HibernatedNodes nodes) {
         Network network = context.network();
-        if (context.input().isHibernated() && network.hasWholeChain()) {
-            context.input().roster().all().stream()
-                    .filter(one -> one.instance().isPresent())
-                    .forEach(one -> context.addAction(new Action.Terminate(one.name())));
-        }
+        boolean stopsAll = context.input().isHibernated() && network.hasWholeChain();
+        return Stream.concat(
+                        nodes.hibernated().stream()
+                                .flatMap(name -> find(context, name).stream())
+                                .filter(network::isUnresponsive),
+                        context.input().roster().all().stream()
+                                .filter(one -> stopsAll && one.instance().isPresent()))
+                .map(one -> new Action.Terminate(one.name()))
+                .toList();
     }
 
     static HibernatedNodes plan(ReconcileContext context) {
@@ -55,9 +60,6 @@ final class HibernationPlanner {
             } else {
                 spare -= isNeeded ? 1 : 0;
                 asleep.add(name);
-                if (network.isUnresponsive(known.get())) {
-                    context.addAction(new Action.Terminate(name));
-                }
             }
         }
         return new HibernatedNodes(asleep, refused);

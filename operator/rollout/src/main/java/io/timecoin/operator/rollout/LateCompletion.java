@@ -1,6 +1,5 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Gates;
@@ -8,7 +7,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.Step;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,26 +20,23 @@ final class LateCompletion {
 
     private LateCompletion() {}
 
-    /** Returns a successful end for the failed rollout if every gate now passes for the whole network. */
-    static Optional<Transition> of(ReconcileContext context) {
+    /** Ends the failed rollout successfully if every gate now passes for the whole network. */
+    static Step of(ReconcileContext context) {
         return context.unresolvedRollout()
                 .filter(rollout ->
                         rollout.step() == RolloutStep.FAILED || context.stable().isEmpty())
-                .flatMap(rollout -> of(context, rollout));
+                .map(failed -> of(context, Revision.of(failed.revision(), failed.image())))
+                .orElse(Step.of(context));
     }
 
-    private static Optional<Transition> of(ReconcileContext context, RolloutStatus failed) {
-        Revision target =
-                context.stable().orElseGet(() -> Revision.of(failed.revision(), failed.image()));
+    private static Step of(ReconcileContext context, Revision failed) {
+        Revision target = context.stable().orElse(failed);
         if (!isHealthy(context, target)) {
-            return Optional.empty();
+            return Step.of(context);
         }
-        RolloutStep step =
-                target.id().equals(failed.revision())
-                        ? RolloutStep.FINAL_GATE
-                        : RolloutStep.FINAL_GATE_OF_ROLLBACK;
-        context.change(next -> next.step(step));
-        return Optional.of(new Transition.Succeed());
+        return target.id().equals(failed.id())
+                ? RolloutEnd.complete(context)
+                : RolloutEnd.rolledBack(context);
     }
 
     private static boolean isHealthy(ReconcileContext context, Revision target) {
@@ -54,6 +50,7 @@ final class LateCompletion {
                         context.network(),
                         target,
                         gated,
+                        Set.of(),
                         true,
                         true,
                         Optional.empty(),

@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,48 +20,32 @@ final class LostMasternodes {
     private LostMasternodes() {}
 
     /** Excuses those whose Pod or host has gone, and gates again those that are back or crash. */
-    static void update(ReconcileContext context) {
+    static Step update(ReconcileContext context) {
         RolloutStatus rollout = context.current();
         if (context.stable().isEmpty()
                 || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
-            return;
+            return Step.of(context);
         }
         List<String> back =
                 rollout.lostMasternodes().stream()
                         .filter(name -> !isStillAway(context, name))
                         .toList();
         List<String> gone =
-                downOnStable(context, rollout)
-                        .filter(Masternode::isGone)
-                        .map(Masternode::name)
-                        .toList();
-        if (back.isEmpty() && gone.isEmpty()) {
-            return;
-        }
-        context.change(next ->
-                next.lostMasternodes(updated(rollout.lostMasternodes(), back, gone))
-                        .excused(updated(rollout.excused(), back, gone))
-                        .upgrading(updated(rollout.upgrading(), gone, List.of())));
-        if (!gone.isEmpty()) {
-            context.emit(
-                    EventReason.MASTERNODE_LOST,
-                    "the Pod or host of %s is gone, which the change cannot have caused; %s"
-                            .formatted(
-                                    MessageText.abbreviate(gone),
-                                    QuorumBudget.describe(context.network())));
-        }
+                downOnStable(context).filter(Masternode::isGone).map(Masternode::name).toList();
+        Step step = Step.of(context, state -> state.lose(gone, back));
+        return gone.isEmpty()
+                ? step
+                : step.emit(
+                        EventReason.MASTERNODE_LOST,
+                        "the Pod or host of %s is gone, which the change cannot have caused; %s"
+                                .formatted(
+                                        MessageText.abbreviate(gone),
+                                        QuorumBudget.describe(context.network())));
     }
 
-    /** Returns whom a rollback that begins now excuses. It need not touch those on the stable revision, so it does not wait for them. */
-    static List<String> excusedFromRollback(ReconcileContext context, RolloutStatus rollout) {
-        return updated(
-                rollout.excused(),
-                List.of(),
-                downOnStable(context, rollout).map(Masternode::name).toList());
-    }
-
-    private static Stream<Masternode> downOnStable(
-            ReconcileContext context, RolloutStatus rollout) {
+    /** Returns the masternodes that are down on the stable revision, and neither excused nor restarted by the wave. */
+    static Stream<Masternode> downOnStable(ReconcileContext context) {
+        RolloutStatus rollout = context.rollout().orElseThrow();
         return context.network().masternodes(context.network()::isDown).stream()
                 .filter(one ->
                         context.stable()
@@ -84,11 +69,5 @@ final class LostMasternodes {
                 .find(name)
                 .filter(one -> !context.network().isLive(one) && !one.isInCrashLoop())
                 .isPresent();
-    }
-
-    private static List<String> updated(
-            List<String> names, List<String> removed, List<String> added) {
-        return Stream.concat(names.stream().filter(name -> !removed.contains(name)), added.stream())
-                .toList();
     }
 }

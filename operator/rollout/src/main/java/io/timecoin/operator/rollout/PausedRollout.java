@@ -1,11 +1,11 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Suspends a rollout under {@code rollout.paused}, during hibernation, and before its maintenance window opens. No
@@ -14,46 +14,50 @@ import java.time.Instant;
 final class PausedRollout {
     private PausedRollout() {}
 
-    static Transition hold(ReconcileContext context) {
+    static Step holdIfPaused(ReconcileContext context) {
+        if (!context.isPaused()) {
+            return Step.of(context);
+        }
         return context.active().isEmpty() && !context.isRolloutDue()
                 ? RolloutEnd.settle(context)
                 : hold(context, "spec.rollout.paused to become false", false);
     }
 
+    /** Keeps a due rollout from beginning while the window is closed. */
+    static Step holdForWindow(ReconcileContext context) {
+        Optional<String> opening =
+                MaintenanceWindow.opening(context, context.input().desired().id());
+        return opening.isEmpty()
+                ? Step.of(context)
+                : Step.of(context)
+                        .to(
+                                new Move.Wait(
+                                        WaitReason.OUTSIDE_WINDOW,
+                                        RemainingWaves.of(context, false).waves(),
+                                        opening));
+    }
+
     /** Suspends the rollout during hibernation. A completed one is not finalized, because no node is running. */
-    static Transition holdForHibernation(ReconcileContext context) {
-        if (context.active().isPresent()) {
-            Preflight.cancel(context);
-        }
-        return hold(context, "the network to resume", context.stable().isPresent());
+    static Step holdForHibernation(ReconcileContext context) {
+        return Preflight.cancel(context)
+                .then(next -> hold(next, "the network to resume", context.stable().isPresent()));
     }
 
-    private static Transition hold(ReconcileContext context, String what, boolean resumes) {
-        context.plan(RemainingWaves.of(context, resumes).waves());
-        if (context.active().isEmpty()) {
-            return new Transition.Wait();
-        }
-        Instant since = context.current().pausedAt();
-        context.change(next ->
-                next.pausedAt(since == null ? context.now() : since).passes(0).baseline(null));
-        boolean isPaused = context.input().spec().rollout().paused();
-        return context.waitFor(what, isPaused ? WaitReason.PAUSED : WaitReason.IN_PROGRESS);
-    }
-
-    /** Resumes the rollout, and extends every deadline by the duration of the pause. */
-    static void resume(ReconcileContext context) {
-        RolloutStatus rollout = context.current();
-        Instant since = rollout.pausedAt();
-        if (since == null) {
-            return;
-        }
-        Duration held = Duration.between(since, context.now());
-        CanaryHold.extendSoak(context, held);
-        Instant wave = rollout.waveStartedAt();
-        Instant deadline = rollout.deadlineAt();
-        context.change(next ->
-                next.pausedAt(null)
-                        .waveStartedAt(wave == null ? null : wave.plus(held))
-                        .deadlineAt(deadline == null ? null : deadline.plus(held)));
+    private static Step hold(ReconcileContext context, String what, boolean resumes) {
+        WaitReason reason =
+                context.input().spec().rollout().paused()
+                        ? WaitReason.PAUSED
+                        : WaitReason.IN_PROGRESS;
+        return Step.of(
+                        context,
+                        state ->
+                                context.active().isPresent()
+                                        ? state.suspend().waitFor(Obstacle.of(what))
+                                        : state)
+                .to(
+                        new Move.Wait(
+                                reason,
+                                RemainingWaves.of(context, resumes).waves(),
+                                Optional.empty()));
     }
 }

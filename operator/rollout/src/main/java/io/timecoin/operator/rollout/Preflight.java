@@ -8,17 +8,19 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Has the new image check the settings of each changed or restarting pool before the first wave (rollout-reference.md, Preflight). The platform
@@ -40,42 +42,38 @@ public final class Preflight {
                 : Optional.empty();
     }
 
-    /** Starts or continues the preflight. Empty once the waves may begin. */
-    static Optional<Transition> evaluate(ReconcileContext context) {
+    /** Starts or continues the preflight. Leaves the next move open once the waves may begin. */
+    static Step evaluate(ReconcileContext context) {
         if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus running)) {
             return evaluateResults(context, running);
         }
-        return context.current().preflight() == null ? start(context) : Optional.empty();
+        return context.current().preflight() == null ? start(context) : Step.of(context);
     }
 
     /** Ends a running preflight without a verdict. */
-    static void skip(ReconcileContext context, String reason) {
-        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus running)) {
-            end(context, running, PreflightStep.SKIPPED, reason);
-            context.emit(
-                    EventReason.PREFLIGHT_SKIPPED,
-                    "the rollout continues without a preflight: " + reason);
-        }
+    static Step skip(ReconcileContext context, String reason) {
+        return context.phase() instanceof RolloutPhase.Preflight
+                ? Step.of(context, state -> state.endPreflight(PreflightStep.SKIPPED, reason))
+                        .emit(
+                                EventReason.PREFLIGHT_SKIPPED,
+                                "the rollout continues without a preflight: " + reason)
+                : Step.of(context);
     }
 
     /** Forgets a running preflight, so that its checks end, and start again when the rollout continues. */
-    static void cancel(ReconcileContext context) {
-        if (context.phase() instanceof RolloutPhase.Preflight) {
-            context.change(next -> next.preflight(null));
-        }
+    static Step cancel(ReconcileContext context) {
+        return context.active().isPresent() && context.phase() instanceof RolloutPhase.Preflight
+                ? Step.of(context, RolloutState::forgetPreflight)
+                : Step.of(context);
     }
 
-    private static Optional<Transition> start(ReconcileContext context) {
+    private static Step start(ReconcileContext context) {
         List<String> pools = poolsToCheck(context);
-        if (pools.isEmpty()
-                || context.input().preflight().isEmpty()
-                || context.stable().isEmpty()) {
-            return Optional.empty();
-        }
-        context.change(next ->
-                next.preflight(
-                        new PreflightStatus(PreflightStep.RUNNING, pools, context.now(), null)));
-        return Optional.of(waitFor(context, pools));
+        return pools.isEmpty()
+                        || context.input().preflight().isEmpty()
+                        || context.stable().isEmpty()
+                ? Step.of(context)
+                : Step.of(context, state -> state.startPreflight(pools)).waitFor(checkOf(pools));
     }
 
     /** A way back has run before. A requested restart has not: it is there to pick up a changed Secret or ConfigMap. */
@@ -91,8 +89,7 @@ public final class Preflight {
                 .toList();
     }
 
-    private static Optional<Transition> evaluateResults(
-            ReconcileContext context, PreflightStatus running) {
+    private static Step evaluateResults(ReconcileContext context, PreflightStatus running) {
         Map<String, PreflightResult> results = context.input().preflight().orElse(Map.of());
         List<String> pending = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
@@ -104,43 +101,33 @@ public final class Preflight {
                         skipped.add("pool " + pool + ": " + reason);
                 case PreflightResult.Failed(String message) -> {
                     String failure = "pool " + pool + ": " + message;
-                    end(context, running, PreflightStep.FAILED, failure);
-                    return Optional.of(new Transition.Fail("preflight: " + failure));
+                    return Step.of(
+                                    context,
+                                    state -> state.endPreflight(PreflightStep.FAILED, failure))
+                            .to(new Move.Fail("preflight: " + failure));
                 }
             }
         }
 
         if (!pending.isEmpty() && context.now().isBefore(running.since().plus(TIMEOUT))) {
-            return Optional.of(waitFor(context, pending));
+            return Step.of(context).waitFor(checkOf(pending));
         }
         pending.forEach(pool ->
                 skipped.add(
                         "pool %s: no result within %s".formatted(pool, MessageText.of(TIMEOUT))));
-        if (skipped.isEmpty()) {
-            end(context, running, PreflightStep.PASSED, null);
-            context.emit(
-                    EventReason.PREFLIGHT_PASSED,
-                    "%s accepts the settings of %s"
-                            .formatted(
-                                    context.current().image(),
-                                    MessageText.abbreviate(running.pools())));
-        } else {
-            skip(context, skipped.getFirst());
+        if (!skipped.isEmpty()) {
+            return skip(context, skipped.getFirst());
         }
-        return Optional.empty();
+        return Step.of(context, state -> state.endPreflight(PreflightStep.PASSED, null))
+                .emit(
+                        EventReason.PREFLIGHT_PASSED,
+                        "%s accepts the settings of %s"
+                                .formatted(
+                                        context.target().image(),
+                                        MessageText.abbreviate(running.pools())));
     }
 
-    private static Transition waitFor(ReconcileContext context, List<String> pools) {
-        return context.waitFor("the check of the settings of " + MessageText.abbreviate(pools));
-    }
-
-    private static void end(
-            ReconcileContext context,
-            PreflightStatus running,
-            PreflightStep step,
-            @Nullable String message) {
-        context.change(next ->
-                next.preflight(
-                        new PreflightStatus(step, running.pools(), running.since(), message)));
+    private static Obstacle checkOf(List<String> pools) {
+        return Obstacle.of("the check of the settings of " + MessageText.abbreviate(pools));
     }
 }

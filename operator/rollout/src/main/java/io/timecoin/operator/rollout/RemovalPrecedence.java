@@ -121,7 +121,7 @@ final class RemovalPrecedence {
                                 || network.liveness(one) == NodeLiveness.RESTARTING
                                 || (rollout.upgrading().contains(one.name())
                                         && one.isAssigned(scope.target()));
-        return rollout.deadlineAt() != null
+        return context.isBeingChecked()
                 || network
                         .masternodes(Scopes.gated(context, scope.target()).and(isTouched))
                         .stream()

@@ -3,9 +3,9 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.RevisionHistory;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Step;
 import java.util.Optional;
 
 /**
@@ -16,32 +16,31 @@ final class RestartRequests {
     private RestartRequests() {}
 
     /** Records the current request in a rollout that an earlier operator began, so that only later ones count as new. */
-    static void adopt(ReconcileContext context) {
-        if (context.rollout().filter(last -> last.restartRequest() == null).isPresent()) {
-            cover(context);
-        }
+    static Step adopt(ReconcileContext context) {
+        return context.rollout().filter(last -> last.restartRequest() == null).isPresent()
+                ? Step.of(context, RolloutState::coverRestartRequest)
+                : Step.of(context);
     }
 
     /** Lets a failed revision roll out again. One that a person has aborted stays aborted. */
-    static void retryAfterFailure(ReconcileContext context) {
-        if (isNew(context)
-                && context.rollout().filter(last -> last.abortedAt() == null).isPresent()) {
-            context.changeHistory(RevisionHistory::withoutFailed);
-        }
+    static Step retryAfterFailure(ReconcileContext context) {
+        return isNew(context)
+                        && context.rollout().filter(last -> last.abortedAt() == null).isPresent()
+                ? Step.of(context, RolloutState::forgetFailure)
+                : Step.of(context);
     }
 
-    /** Returns the next move of the rollout in progress, which goes back to its preflight for a new request. */
-    static Transition duringRollout(ReconcileContext context) {
+    /** Takes the rollout in progress back to its preflight for a new request. */
+    static Step duringRollout(ReconcileContext context) {
         if (!isNew(context) || context.isRollback()) {
-            return new Transition.Evaluate();
+            return Step.of(context);
         }
         if (context.phase() instanceof RolloutPhase.BeforeWaves) {
-            context.change(next -> next.preflight(null));
-        } else if (!context.current().onHaltedChain()) {
-            return RolloutStart.supersede(context, "a restart was requested");
+            return Step.of(context, state -> state.forgetPreflight().coverRestartRequest());
         }
-        cover(context);
-        return new Transition.Evaluate();
+        return context.current().onHaltedChain()
+                ? Step.of(context, RolloutState::coverRestartRequest)
+                : RolloutStart.supersede(context, "a restart was requested");
     }
 
     private static boolean isNew(ReconcileContext context) {
@@ -51,12 +50,5 @@ final class RestartRequests {
                 && current.isPresent()
                 && !covered.equals(current)
                 && !context.network().masternodes(Masternode::restart).isEmpty();
-    }
-
-    private static void cover(ReconcileContext context) {
-        context.input()
-                .workloads()
-                .restartRequest()
-                .ifPresent(request -> context.change(next -> next.restartRequest(request)));
     }
 }

@@ -1,30 +1,51 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
 final class RevisionFaults {
+    /** Longer than the restart of any healthy wave (rollout-reference.md, Failures). */
+    private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
+
     private RevisionFaults() {}
 
-    /** Returns the failure of the rollout in progress, if it has such a fault. */
-    static Optional<Transition> find(ReconcileContext context) {
-        return context.isRollback()
-                ? Optional.empty()
-                : mixedBuilds(context)
-                        .map(Obstacle::of)
-                        .or(() -> failedReplacement(context))
-                        .map(Transition.Fail::new);
+    /** Fails a rollout that has begun its waves and has such a fault, or has lost the quorum. */
+    static Step find(ReconcileContext context) {
+        Step step = Step.of(context);
+        if (context.isRollback() || context.phase() instanceof RolloutPhase.BeforeWaves) {
+            return step;
+        }
+        return lostQuorum(context)
+                .or(() -> mixedBuilds(context).map(Obstacle::of))
+                .or(() -> failedReplacement(context))
+                .map(fault -> step.to(new Move.Fail(fault)))
+                .orElse(step);
+    }
+
+    /** A loss that is caused by the voters of other owners does not count. */
+    private static Optional<Obstacle> lostQuorum(ReconcileContext context) {
+        boolean isLost =
+                !context.network().lacksExternalVoters()
+                        && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
+                        && context.input()
+                                .chain()
+                                .hasLackedQuorumFor(QUORUM_LOST_LIMIT, context.now());
+        return isLost ? Optional.of(QuorumBudget.obstacle(context.network())) : Optional.empty();
     }
 
     /** A rollout that starts a network or has to save it is better than none, so there {@code VersionsMatch} only warns. */

@@ -2,25 +2,29 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
-import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.status.StatusBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs the rollout state machine: derives the next step from the spec, the observed network and the stored status.
  *
- * <p>{@link RolloutPhase} names the states. {@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and
+ * <p>{@link RolloutPhase} names the states, and {@link RolloutState} makes the transitions between them. Each part of the machine gets a read-only
+ * {@link ReconcileContext}, and returns a {@link Step}. {@link Duties} has what is done in every phase.
+ *
+ * <p>{@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and
  * {@link FinalGate} the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends either.
  * A halted chain overrides the gates ({@link HaltedUpgrade}), and a failed rollout may still pass them ({@link LateCompletion}).
  *
@@ -46,62 +50,61 @@ public final class Rollout {
      */
     public static Decision decide(
             TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now) {
-        ReconcileContext context =
-                new ReconcileContext(ReconcileInput.of(desired, observed, previous, now));
-        Transition next = begin(context);
-        while (!(next instanceof Transition.Wait)) {
-            next = execute(context, next);
+        Step step =
+                begin(new ReconcileContext(ReconcileInput.of(desired, observed, previous, now)));
+        while (!(step.move() instanceof Move.Wait wait)) {
+            step = step.followedBy(execute(step.context(), step.move()));
         }
-        Optional<ScalingStatus> scaling = Scaling.next(context);
-        context.hibernatedNodes(HibernationPlanner.plan(context));
-        HibernationPlanner.stopAllIfHibernating(context);
-        KnownRules.recordInHistory(context);
+        Duties duties = Duties.after(step);
+        Step done = duties.step();
+        ReconcileContext context = done.context();
+
         TimeNetworkStatus status =
-                StatusBuilder.build(context, scaling, desired.getMetadata().getGeneration());
+                StatusBuilder.build(
+                        context,
+                        wait,
+                        duties.scaling(),
+                        duties.hibernated(),
+                        desired.getMetadata().getGeneration());
         if (desired.getSpec().rollout().paused() && !context.network().masternodes().isEmpty()) {
             ChangePlan plan = Forecast.of(desired, observed, previous, now, false);
             status = status.toBuilder().pending(plan.hasChanges() ? plan.pending() : null).build();
         }
-        StatusEvents.emit(context, status);
         return new Decision(
-                context.actions(),
+                done.actions(),
                 status,
-                context.events(),
+                Stream.concat(done.events().stream(), StatusEvents.of(context, status)).toList(),
                 recheckAfter(context, previous, status),
-                context.gates());
+                done.gates());
     }
 
-    private static Transition begin(ReconcileContext context) {
+    private static Step begin(ReconcileContext context) {
         if (context.network().masternodes().isEmpty()) {
-            return new Transition.Wait();
+            return Step.of(context).to(new Move.Wait());
         }
         if (context.input().hibernation().isPresent()) {
             return PausedRollout.holdForHibernation(context);
         }
-        if (context.active().isPresent()) {
-            context.change(next -> next.missedSlots(missedSlots(context)));
-        }
-        RestartRequests.adopt(context);
-        AbortHandler.handle(context);
-        if (context.isPaused()) {
-            return PausedRollout.hold(context);
-        }
-        if (context.active().isEmpty()) {
-            RestartRequests.retryAfterFailure(context);
-            if (!context.isRolloutDue()) {
-                return LateCompletion.of(context).orElseGet(() -> RolloutEnd.settle(context));
-            }
-            context.windowOpening(
-                    MaintenanceWindow.opening(context, context.input().desired().id()));
-            return context.windowOpening().isPresent()
-                    ? PausedRollout.hold(context)
-                    : RolloutStart.begin(context);
-        }
-        PausedRollout.resume(context);
-        CanaryHold.checkAnnotation(context);
-        return isSuperseded(context)
-                ? RolloutStart.supersede(context, "the spec changed")
-                : RestartRequests.duringRollout(context);
+        return Duties.before(context)
+                .then(PausedRollout::holdIfPaused)
+                .then(next -> next.active().isPresent() ? proceed(next) : idle(next));
+    }
+
+    private static Step idle(ReconcileContext context) {
+        return RestartRequests.retryAfterFailure(context)
+                .then(next ->
+                        next.isRolloutDue()
+                                ? PausedRollout.holdForWindow(next).then(RolloutStart::begin)
+                                : LateCompletion.of(next).then(RolloutEnd::settle));
+    }
+
+    private static Step proceed(ReconcileContext context) {
+        return Step.of(context, RolloutState::resume)
+                .then(CanaryHold::checkAnnotation)
+                .then(next ->
+                        isSuperseded(next)
+                                ? RolloutStart.supersede(next, "the spec changed")
+                                : RestartRequests.duringRollout(next));
     }
 
     /** An abort is carried through if the spec asks for its result, or for a change that is paused. */
@@ -114,37 +117,25 @@ public final class Rollout {
         return !finishesAbort && !context.current().revision().equals(desired);
     }
 
-    private static Transition execute(ReconcileContext context, Transition transition) {
-        return switch (transition) {
-            case Transition.Wait wait -> wait;
-            case Transition.Evaluate() -> evaluate(context);
-            case Transition.NextWave() -> Waves.next(context);
-            case Transition.ToFinalGate(boolean keepSamples) ->
-                    FinalGate.enter(context, keepSamples);
-            case Transition.Succeed() ->
-                    context.isRollback()
-                            ? RolloutEnd.rolledBack(context)
-                            : RolloutEnd.complete(context);
-            case Transition.Fail fail -> RolloutFailureHandler.handle(context, fail);
+    private static Step execute(ReconcileContext context, Move move) {
+        return switch (move) {
+            case Move.Wait wait -> Step.of(context).to(wait);
+            case Move.Evaluate() -> Duties.during(context).then(Rollout::evaluatePhase);
+            case Move.NextWave() -> Waves.next(context);
+            case Move.ToFinalGate(boolean keepSamples) -> FinalGate.enter(context, keepSamples);
+            case Move.Fail fail -> RolloutFailureHandler.handle(context, fail);
         };
     }
 
-    private static Transition evaluate(ReconcileContext context) {
-        LostMasternodes.update(context);
+    private static Step evaluatePhase(ReconcileContext context) {
         return switch (context.phase()) {
             case RolloutPhase.BeforeWaves _ -> RolloutStart.decideStrategy(context);
-            case RolloutPhase.Wave _, RolloutPhase.Hold _ ->
-                    HaltedUpgrade.evaluate(context).orElseGet(() -> Waves.evaluate(context));
-            case RolloutPhase.FinalGate _ ->
-                    HaltedUpgrade.evaluate(context).orElseGet(() -> FinalGate.evaluate(context));
-            case RolloutPhase.RollbackWave _ -> Waves.evaluate(context);
-            case RolloutPhase.RollbackFinalGate _ -> FinalGate.evaluate(context);
-            case RolloutPhase.Ended _ -> new Transition.Wait();
+            case RolloutPhase.Wave _, RolloutPhase.Hold _, RolloutPhase.RollbackWave _ ->
+                    Waves.evaluate(context);
+            case RolloutPhase.FinalGate _, RolloutPhase.RollbackFinalGate _ ->
+                    FinalGate.evaluate(context);
+            case RolloutPhase.Ended _ -> Step.of(context).to(new Move.Wait());
         };
-    }
-
-    private static long missedSlots(ReconcileContext context) {
-        return context.current().missedSlots() + context.input().newlyMissedSlots();
     }
 
     /** Returns zero after a new preflight, wave or scaling step, so that it is acted on; otherwise see {@link RequeuePolicy}. */

@@ -1,20 +1,18 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.FailureAction;
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
-import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Handles a failed rollout (rollout-reference.md, Failures).
@@ -30,29 +28,35 @@ import java.util.stream.Stream;
 final class RolloutFailureHandler {
     private RolloutFailureHandler() {}
 
-    static Transition handle(ReconcileContext context, Transition.Fail fail) {
-        return context.isRollback()
-                ? handleRollback(context, fail.cause())
-                : handleRollout(context, fail);
-    }
-
-    private static Transition handleRollout(ReconcileContext context, Transition.Fail fail) {
-        RolloutStatus rollout = context.current();
+    static Step handle(ReconcileContext context, Move.Fail fail) {
         Obstacle cause = fail.cause();
-        context.change(
-                next -> next.failure(cause.message()).failedMasternodes(cause.masternodes()));
-        context.changeHistory(history -> history.withFailed(rollout.revision()));
+        if (context.isRollback()) {
+            return Step.of(
+                            context,
+                            state -> state.failAgain("the rollback failed", cause).endFailed())
+                    .emit(
+                            EventReason.ROLLBACK_FAILED,
+                            "%s could not be restored: %s"
+                                    .formatted(context.target().image(), cause.message()))
+                    .to(new Move.Wait());
+        }
+        RolloutStatus rollout = context.current();
         String where =
                 rollout.wave() == 0
                         ? "before its first wave"
                         : "in wave %d of %d".formatted(rollout.wave(), rollout.waves());
-        context.emit(
-                EventReason.ROLLOUT_FAILED,
-                "%s failed %s: %s".formatted(RolloutText.change(rollout), where, cause.message()));
+        return Step.of(context, state -> state.fail(cause))
+                .emit(
+                        EventReason.ROLLOUT_FAILED,
+                        "%s failed %s: %s"
+                                .formatted(RolloutText.change(rollout), where, cause.message()))
+                .then(failed -> stopOrRollBack(failed, fail.onlyUnknown()));
+    }
+
+    private static Step stopOrRollBack(ReconcileContext context, boolean onlyUnknown) {
         boolean canReturn =
-                context.stable()
-                        .filter(stable -> !stable.id().equals(rollout.revision()))
-                        .isPresent();
+                context.stable().isPresent()
+                        && !context.history().isStable(context.current().revision());
         boolean pause = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
         // Masternodes that an earlier rollout moved are not restarted for a change that never
         // reached them.
@@ -62,56 +66,24 @@ final class RolloutFailureHandler {
                 isBeforeWaves
                         && !moved.isEmpty()
                         && moved.stream().allMatch(context.network()::isLive);
-        if (fail.onlyUnknown() || ((pause || leavesAlone) && canReturn)) {
-            RolloutEnd.end(context, RolloutStep.PAUSED, RolloutOutcome.PAUSED);
-            context.emit(
-                    EventReason.ROLLOUT_PAUSED,
-                    "the rollout is stopped until the spec changes; set rollout.restartAt to retry");
-            return new Transition.Wait();
+        if (onlyUnknown || ((pause || leavesAlone) && canReturn)) {
+            return Step.of(context, RolloutState::endPaused)
+                    .emit(
+                            EventReason.ROLLOUT_PAUSED,
+                            "the rollout is stopped until the spec changes; set rollout.restartAt to retry")
+                    .to(new Move.Wait());
         }
         if (!canReturn) {
-            return RolloutEnd.end(context, RolloutStep.FAILED, RolloutOutcome.FAILED);
+            return Step.of(context, RolloutState::endFailed).to(new Move.Wait());
         }
-        if (isBeforeWaves && moved.isEmpty()) {
-            return RolloutEnd.end(context, RolloutStep.ROLLED_BACK, RolloutOutcome.ROLLED_BACK);
-        }
-        beginRollback(context);
-        return new Transition.NextWave();
+        return isBeforeWaves && moved.isEmpty()
+                ? Step.of(context, RolloutState::endRolledBack).to(new Move.Wait())
+                : beginRollback(context).to(new Move.NextWave());
     }
 
-    /** Turns the last rollout, which may have ended, into a rollback. */
-    static void beginRollback(ReconcileContext context) {
-        RolloutStrategy strategy =
-                context.input().isHalted() ? RolloutStrategy.ALL_AT_ONCE : RolloutStrategy.PARALLEL;
-        List<String> excused =
-                LostMasternodes.excusedFromRollback(context, context.rollout().orElseThrow());
-        context.change(next ->
-                next.step(RolloutStep.ROLLING_BACK)
-                        .excused(excused)
-                        .strategy(strategy)
-                        .wave(0)
-                        .waves(0)
-                        .upgrading(List.of())
-                        .deadlineAt(null)
-                        .pausedAt(null)
-                        .completedAt(null));
-    }
-
-    private static Transition handleRollback(ReconcileContext context, Obstacle cause) {
-        String reason = cause.message();
-        String image = context.target().image();
-        String both = context.current().failure() + "; then the rollback failed: " + reason;
-        List<String> failed =
-                Stream.concat(
-                                context.current().failedMasternodes().stream(),
-                                cause.masternodes().stream())
-                        .distinct()
-                        .toList();
-        context.change(next -> next.failure(both).failedMasternodes(failed));
-        RolloutEnd.end(context, RolloutStep.FAILED, RolloutOutcome.FAILED);
-        context.emit(
-                EventReason.ROLLBACK_FAILED,
-                "%s could not be restored: %s".formatted(image, reason));
-        return new Transition.Wait();
+    /** Turns the last rollout into a rollback. It need not touch those on the stable revision, so it does not wait for them. */
+    static Step beginRollback(ReconcileContext context) {
+        List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
+        return Step.of(context, state -> state.rollBack(down));
     }
 }

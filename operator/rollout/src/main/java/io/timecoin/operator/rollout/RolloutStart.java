@@ -2,30 +2,23 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
-import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Quorum;
-import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
-import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
-import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.RevisionHistory;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -43,12 +36,9 @@ final class RolloutStart {
     /** The setting that makes a node prune old blocks. */
     private static final String KEEP_BLOCKS = Setting.KEEP_BLOCKS.variable();
 
-    /** The most changed fields that the status lists, so that it stays small. */
-    private static final int MAX_CHANGES = 20;
-
     private RolloutStart() {}
 
-    static Transition begin(ReconcileContext context) {
+    static Step begin(ReconcileContext context) {
         return begin(
                 context, one -> !isFailedCanary(context, one) && !hasFailedRestart(context, one));
     }
@@ -75,79 +65,49 @@ final class RolloutStart {
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
-    static Transition supersede(ReconcileContext context, String cause) {
+    static Step supersede(ReconcileContext context, String cause) {
         RolloutStatus old = context.current();
         String desired = context.input().desired().image();
-        String failure = old.failure() == null ? cause : old.failure();
-        context.record(
-                RolloutEnd.record(
-                        context,
-                        old.toBuilder().failure(failure).build(),
-                        RolloutOutcome.SUPERSEDED));
-        context.emit(
-                EventReason.ROLLOUT_SUPERSEDED,
-                "%s is superseded by %s in wave %d of %d"
-                        .formatted(
-                                RolloutText.change(old),
-                                old.image().equals(desired) ? "another edit" : desired,
-                                old.wave(),
-                                old.waves()));
-        return begin(context, one -> old.excused().contains(one.name()));
+        return Step.of(context, state -> state.supersede(cause))
+                .emit(
+                        EventReason.ROLLOUT_SUPERSEDED,
+                        "%s is superseded by %s in wave %d of %d"
+                                .formatted(
+                                        RolloutText.change(old),
+                                        old.image().equals(desired) ? "another edit" : desired,
+                                        old.wave(),
+                                        old.waves()))
+                .then(next -> begin(next, one -> old.excused().contains(one.name())));
     }
 
-    private static Transition begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
-        Revision desired = context.input().desired();
-        context.changeHistory(RevisionHistory::withoutFailed);
-        context.set(
-                RolloutStatus.builder(
-                                desired.id(), desired.image(), RolloutStep.UPGRADING, context.now())
-                        .from(context.stable().map(Revision::image).orElse(null))
-                        .stalePromotion(context.input().annotations().get(Promotions.ANNOTATION))
-                        .staleAbort(context.input().annotations().get(AbortAnnotation.ANNOTATION))
-                        .restartRequest(context.input().workloads().restartRequest().orElse(null))
-                        .changes(changes(context))
-                        .excused(
-                                context.network().masternodes(context.network()::isDown).stream()
-                                        .filter(mayBeExcused)
-                                        .map(Masternode::name)
-                                        .toList())
-                        .build());
-        return KnownRules.refusal(context.input().previous(), desired.image())
-                .<Transition>map(Transition.Fail::new)
-                .orElseGet(Transition.Evaluate::new);
-    }
-
-    private static List<String> changes(ReconcileContext context) {
-        return context
-                .history()
-                .stableFields()
-                .changesIn(RevisionFields.of(context.input().spec()))
-                .stream()
-                .limit(MAX_CHANGES)
-                .toList();
+    private static Step begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
+        List<String> excused =
+                context.network().masternodes(context.network()::isDown).stream()
+                        .filter(mayBeExcused)
+                        .map(Masternode::name)
+                        .toList();
+        Step begun = Step.of(context, state -> state.begin(excused));
+        return KnownRules.refusal(context.input().previous(), context.input().desired().image())
+                .map(refusal -> begun.to(new Move.Fail(refusal)))
+                .orElse(begun);
     }
 
     /** Chooses the strategy, or waits for the preflight, or while the chain's liveness is in doubt. */
-    static Transition decideStrategy(ReconcileContext context) {
-        boolean needsNoBlocks = needsNoBlocks(context);
-        if (!needsNoBlocks && context.input().chain().liveness() == ChainLiveness.DOUBTFUL) {
-            return context.waitFor(QuorumBudget.obstacle(context.network()));
+    static Step decideStrategy(ReconcileContext context) {
+        if (needsNoBlocks(context)) {
+            return Step.of(context, state -> state.excuseNone(!isFirstStart(context)))
+                    .then(next -> Preflight.skip(next, "the chain has halted"))
+                    .then(RolloutStart::beginWaves);
         }
-        if (needsNoBlocks) {
-            Preflight.skip(context, "the chain has halted");
-            context.change(next ->
-                    next.excused(List.of())
-                            .lostMasternodes(List.of())
-                            .onHaltedChain(!isFirstStart(context)));
-        } else {
-            Optional<Transition> preflight = Preflight.evaluate(context);
-            if (preflight.isPresent()) {
-                return preflight.get();
-            }
-        }
-        context.change(next -> next.strategy(strategy(context)));
-        emitStartEvents(context, isFirstStart(context));
-        return new Transition.NextWave();
+        return context.input().chain().liveness() == ChainLiveness.DOUBTFUL
+                ? Step.of(context).waitFor(QuorumBudget.obstacle(context.network()))
+                : Preflight.evaluate(context).then(RolloutStart::beginWaves);
+    }
+
+    private static Step beginWaves(ReconcileContext context) {
+        return Step.of(context, state -> state.chooseStrategy(strategy(context)))
+                .then(RolloutStart::announce)
+                .to(new Move.NextWave());
     }
 
     /** The strategy of a rollout that begins now. */
@@ -167,7 +127,8 @@ final class RolloutStart {
                 && context.network().live() < context.network().quorum().votes();
     }
 
-    private static void emitStartEvents(ReconcileContext context, boolean firstStart) {
+    private static Step announce(ReconcileContext context) {
+        boolean firstStart = isFirstStart(context);
         WaveLimits limits = context.limits();
         List<List<String>> waves = Planner.plan(context.network(), Scopes.current(context), limits);
         String how =
@@ -175,35 +136,41 @@ final class RolloutStart {
                     case PARALLEL, ONE_BY_ONE -> "in " + MessageText.count(waves.size(), "wave");
                     case ALL_AT_ONCE -> "all at once" + (firstStart ? ", the first start" : "");
                 };
-        context.emit(
-                EventReason.ROLLOUT_STARTED,
-                "%s rolls out to %s %s%s"
-                        .formatted(
-                                context.current().image(),
-                                MessageText.count(
-                                        waves.stream().mapToInt(List::size).sum(), "masternode"),
-                                how,
-                                context.input().isHalted() && !firstStart
-                                        ? ": the chain has halted already"
-                                        : ""));
+        Step step =
+                Step.of(context)
+                        .emit(
+                                EventReason.ROLLOUT_STARTED,
+                                "%s rolls out to %s %s%s"
+                                        .formatted(
+                                                context.current().image(),
+                                                MessageText.count(
+                                                        waves.stream().mapToInt(List::size).sum(),
+                                                        "masternode"),
+                                                how,
+                                                context.input().isHalted() && !firstStart
+                                                        ? ": the chain has halted already"
+                                                        : ""));
         Quorum quorum = context.network().quorum();
         if (limits.strategy() == RolloutStrategy.PARALLEL
                 && limits.exceeds(quorum, context.network().masternodes().size())) {
-            context.emit(
-                    EventReason.BUDGET_CLAMPED,
-                    "maxUnavailable is %s, but a quorum of %d can tolerate losing %d of %d masternodes: waves are limited to that"
-                            .formatted(
-                                    limits.maxUnavailable(),
-                                    quorum.votes(),
-                                    quorum.faultTolerance(),
-                                    quorum.members()));
+            step =
+                    step.emit(
+                            EventReason.BUDGET_CLAMPED,
+                            "maxUnavailable is %s, but a quorum of %d can tolerate losing %d of %d masternodes: waves are limited to that"
+                                    .formatted(
+                                            limits.maxUnavailable(),
+                                            quorum.votes(),
+                                            quorum.faultTolerance(),
+                                            quorum.members()));
         }
         if (context.input().spec().masternodes().stream().allMatch(RolloutStart::prunes)) {
-            context.emit(
-                    EventReason.HISTORY_PRUNED,
-                    "every pool sets %s: a new masternode can start only from a backup or snapshot; remove it from one pool"
-                            .formatted(KEEP_BLOCKS));
+            step =
+                    step.emit(
+                            EventReason.HISTORY_PRUNED,
+                            "every pool sets %s: a new masternode can start only from a backup or snapshot; remove it from one pool"
+                                    .formatted(KEEP_BLOCKS));
         }
+        return step;
     }
 
     private static boolean prunes(MasternodePool pool) {

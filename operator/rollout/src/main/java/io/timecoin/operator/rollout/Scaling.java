@@ -19,6 +19,7 @@ import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,20 +52,25 @@ final class Scaling {
     record PendingStep(Masternode masternode, ScalingStep step, ReconcileInput after) {}
 
     /**
-     * Performs the next step.
+     * The result of one reconcile.
      *
-     * @return the scaling status of the masternode that is joining or leaving, if any
+     * @param status the masternode that is joining or leaving, if any
      */
-    static Optional<ScalingStatus> next(ReconcileContext context) {
+    record Progress(Optional<ScalingStatus> status, Step step) {}
+
+    /** Performs the next step. */
+    static Progress next(ReconcileContext context) {
         Optional<ScalingStatus> stored = Optional.ofNullable(context.input().previous().scaling());
         Optional<String> hold = blockedBy(context);
         if (hold.isPresent()) {
-            return stored.map(known -> waiting(known, hold.get()));
+            return new Progress(stored.map(known -> waiting(known, hold.get())), Step.of(context));
         }
-        stored.ifPresent(before -> emitIfDone(context, before));
+        Step reported =
+                stored.map(before -> reportIfDone(context, before)).orElse(Step.of(context));
         return handingOver(context.input(), stored)
                 .or(() -> choose(context.input(), stored, joinersNow(context)))
-                .map(chosen -> step(context, chosen, stored));
+                .map(chosen -> step(reported, chosen, stored))
+                .orElse(new Progress(Optional.empty(), reported));
     }
 
     /** Returns all pending steps in order, assuming that each succeeds. */
@@ -148,23 +154,26 @@ final class Scaling {
     }
 
     /** Emits an event if the registration or deregistration took effect since the status was stored. */
-    private static void emitIfDone(ReconcileContext context, ScalingStatus before) {
+    private static Step reportIfDone(ReconcileContext context, ScalingStatus before) {
         String name = before.masternode();
         boolean counted = isAmong(context.input().roster().registered(), name);
         String quorum = QuorumBudget.describe(context.network());
-        switch (before.step()) {
-            case SYNCING, JOINING -> {
-                if (counted) {
-                    context.emit(EventReason.MASTERNODE_JOINED, name + " is registered; " + quorum);
-                }
-            }
-            case LEAVING -> {
-                if (!counted) {
-                    context.emit(EventReason.MASTERNODE_LEFT, name + " is deregistered; " + quorum);
-                }
-            }
-            case REMOVING -> {}
-        }
+        Step step = Step.of(context);
+        return switch (before.step()) {
+            case SYNCING, JOINING ->
+                    counted
+                            ? step.emit(
+                                    EventReason.MASTERNODE_JOINED,
+                                    name + " is registered; " + quorum)
+                            : step;
+            case LEAVING ->
+                    counted
+                            ? step
+                            : step.emit(
+                                    EventReason.MASTERNODE_LEFT,
+                                    name + " is deregistered; " + quorum);
+            case REMOVING -> step;
+        };
     }
 
     /** The masternode that has just left and stays as a full node, until the chain has its locks. */
@@ -208,15 +217,19 @@ final class Scaling {
         return stored.filter(known -> known.masternode().equals(masternode.name())).isPresent();
     }
 
-    private static ScalingStatus step(
-            ReconcileContext context, Masternode chosen, Optional<ScalingStatus> stored) {
+    private static Progress step(Step before, Masternode chosen, Optional<ScalingStatus> stored) {
+        ReconcileContext context = before.context();
         ScalingStep step = stepOf(context, chosen);
         Optional<ScalingStatus> same =
                 stored.filter(
                         known -> known.masternode().equals(chosen.name()) && known.step() == step);
-        same.flatMap(_ -> action(context, chosen, step)).ifPresent(context::addAction);
+
         Instant since = same.map(ScalingStatus::since).orElse(context.now());
-        return new ScalingStatus(chosen.name(), step, since, describeWait(context, chosen, step));
+        return new Progress(
+                Optional.of(
+                        new ScalingStatus(
+                                chosen.name(), step, since, describeWait(context, chosen, step))),
+                before.act(same.flatMap(_ -> action(context, chosen, step)).stream().toList()));
     }
 
     private static ScalingStep stepOf(ReconcileContext context, Masternode chosen) {

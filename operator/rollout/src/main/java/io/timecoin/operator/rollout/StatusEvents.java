@@ -2,23 +2,24 @@ package io.timecoin.operator.rollout;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.TimeSpan;
-import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.HibernationStatus;
 import io.timecoin.crds.v1alpha1.status.HibernationStep;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
-import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Emits one event for each change between two statuses that no rollout step reports, such as a lost quorum. */
+/** Derives one event for each change between two statuses that no rollout step reports, such as a lost quorum. */
 final class StatusEvents {
     /** Events that are emitted when a condition first has the same reason. */
     private static final List<EventReason> CONDITION_EVENTS =
@@ -34,47 +35,51 @@ final class StatusEvents {
 
     private StatusEvents() {}
 
-    static void emit(ReconcileContext context, TimeNetworkStatus next) {
+    static Stream<RolloutEvent> of(ReconcileContext context, TimeNetworkStatus next) {
         TimeNetworkStatus previous = context.input().previous();
-        emitHibernationEvents(context, previous, next);
-        emitSeatEvents(context, previous);
+        List<RolloutEvent> events = new ArrayList<>();
+        ofHibernation(context, previous, next).ifPresent(events::add);
+        events.addAll(ofSeats(context.network(), previous));
         if (next.hibernation() == null
                 && lacksQuorum(next) != lacksQuorum(previous)
                 && (hasLostQuorum(next) || hasLostQuorum(previous))) {
-            context.emit(
-                    lacksQuorum(next) ? EventReason.QUORUM_LOST : EventReason.QUORUM_REGAINED,
-                    QuorumBudget.describe(context.network()));
+            EventReason reason =
+                    lacksQuorum(next) ? EventReason.QUORUM_LOST : EventReason.QUORUM_REGAINED;
+            events.add(new RolloutEvent(reason, QuorumBudget.describe(context.network())));
         }
         for (EventReason reason : CONDITION_EVENTS) {
             if (conditionMessage(previous, reason).isEmpty()) {
-                conditionMessage(next, reason).ifPresent(message -> context.emit(reason, message));
+                conditionMessage(next, reason)
+                        .ifPresent(message -> events.add(new RolloutEvent(reason, message)));
             }
         }
+        return events.stream();
     }
 
-    private static void emitSeatEvents(ReconcileContext context, TimeNetworkStatus previous) {
-        Network network = context.network();
+    private static List<RolloutEvent> ofSeats(Network network, TimeNetworkStatus previous) {
         ChainStatus before = previous.chain();
         if (before == null || before.seats() == null || network.head().isEmpty()) {
-            return;
+            return List.of();
         }
-        for (StandbyStatus standby : before.seats().waiting()) {
-            findOwn(network, standby.nodeId())
-                    .filter(network::isVoter)
-                    .ifPresent(one ->
-                            context.emit(
-                                    EventReason.MASTERNODE_SEATED,
-                                    one.name() + " has a seat; " + QuorumBudget.describe(network)));
-        }
-        for (ChainMemberStatus voter : before.masternodes()) {
-            findOwn(network, voter.nodeId())
-                    .filter(network::isStandby)
-                    .ifPresent(one ->
-                            context.emit(
-                                    EventReason.MASTERNODE_UNSEATED,
-                                    one.name()
-                                            + " lost its seat for silence; it is seated again after it has followed the chain for an hour"));
-        }
+        Stream<RolloutEvent> seated =
+                before.seats().waiting().stream()
+                        .flatMap(standby ->
+                                findOwn(network, standby.nodeId())
+                                        .filter(network::isVoter)
+                                        .stream())
+                        .map(one -> one.name() + " has a seat; " + QuorumBudget.describe(network))
+                        .map(message -> new RolloutEvent(EventReason.MASTERNODE_SEATED, message));
+        Stream<RolloutEvent> unseated =
+                before.masternodes().stream()
+                        .flatMap(voter ->
+                                findOwn(network, voter.nodeId())
+                                        .filter(network::isStandby)
+                                        .stream())
+                        .map(one ->
+                                one.name()
+                                        + " lost its seat for silence; it is seated again after it has followed the chain for an hour")
+                        .map(message -> new RolloutEvent(EventReason.MASTERNODE_UNSEATED, message));
+        return Stream.concat(seated, unseated).toList();
     }
 
     private static Optional<Masternode> findOwn(Network network, String nodeId) {
@@ -84,20 +89,22 @@ final class StatusEvents {
                 .findFirst();
     }
 
-    private static void emitHibernationEvents(
+    private static Optional<RolloutEvent> ofHibernation(
             ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
         HibernationStatus before = previous.hibernation();
         HibernationStatus now = next.hibernation();
         if (before != null && now == null) {
-            context.emit(EventReason.AWAKE, QuorumBudget.describe(context.network()));
-        } else if (now != null
-                && now.step() == HibernationStep.ASLEEP
-                && (before == null || before.step() != now.step())) {
-            context.emit(
-                    EventReason.HIBERNATED,
-                    "no masternode runs; the chain is kept at height "
-                            + context.input().chain().status().height());
+            return Optional.of(
+                    new RolloutEvent(EventReason.AWAKE, QuorumBudget.describe(context.network())));
         }
+        String kept =
+                "no masternode runs; the chain is kept at height "
+                        + context.input().chain().status().height();
+        return now != null
+                        && now.step() == HibernationStep.ASLEEP
+                        && (before == null || before.step() != now.step())
+                ? Optional.of(new RolloutEvent(EventReason.HIBERNATED, kept))
+                : Optional.empty();
     }
 
     private static boolean lacksQuorum(TimeNetworkStatus status) {

@@ -9,6 +9,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.status.StatusBuilder;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Random;
@@ -68,6 +71,18 @@ class PurityTest {
                 .orShould()
                 .dependOnClassesThat()
                 .areAssignableTo(Process.class)
+                .check(CORE);
+    }
+
+    /** The status adds only the summary, which it derives from the rest. */
+    @Test
+    void onlyTheStateChangesARollout() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(RolloutState.class, StatusBuilder.class)
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo(RolloutStatus.Builder.class)
                 .check(CORE);
     }
 

@@ -39,28 +39,6 @@ public record GateContext(
         Optional<GateBaseline> baseline,
         Instant now) {
 
-    /** Creates a context without proven masternodes. */
-    public GateContext(
-            TimeNetworkSpec spec,
-            Network network,
-            Revision target,
-            Set<String> checked,
-            boolean comparesWithinWave,
-            boolean isFinalGate,
-            Optional<GateBaseline> baseline,
-            Instant now) {
-        this(
-                spec,
-                network,
-                target,
-                checked,
-                Set.of(),
-                comparesWithinWave,
-                isFinalGate,
-                baseline,
-                now);
-    }
-
     /** Returns a copy that checks all these masternodes, and treats the added ones as proven. */
     public GateContext widenedTo(Set<String> all) {
         Set<String> others = new TreeSet<>(all);
@@ -75,7 +53,7 @@ public record GateContext(
 
     private GateContext withBaseline(Optional<GateBaseline> from) {
         return new GateContext(
-                spec, network, target, checked, comparesWithinWave, isFinalGate, from, now);
+                spec, network, target, checked, proven, comparesWithinWave, isFinalGate, from, now);
     }
 
     /** Returns a copy with a backdated baseline, so that one evaluation can use recent blocks and connection ages. */
@@ -92,6 +70,11 @@ public record GateContext(
                         current.handshakes(),
                         current.failedHandshakes());
         return withBaseline(Optional.of(from));
+    }
+
+    /** Returns a baseline from which the gates must pass again, starting now. */
+    public GateBaseline freshBaseline() {
+        return Baselines.capture(this, network.height());
     }
 
     List<Masternode> members() {

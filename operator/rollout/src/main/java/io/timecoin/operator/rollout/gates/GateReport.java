@@ -102,7 +102,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
     }
 
     /** The verdicts as {@code status.rollout.gates} lists them. */
-    List<GateStatus> toStatus() {
+    public List<GateStatus> toStatus() {
         return verdicts.entrySet().stream()
                 .map(gate ->
                         new GateStatus(

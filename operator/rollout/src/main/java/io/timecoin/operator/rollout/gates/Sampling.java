@@ -21,9 +21,15 @@ import java.util.Optional;
  *   <li>Sampling passes after {@code samples} consecutive good samples, if every gate passes at the last one.
  * </ol>
  *
- * @param rollout the rollout with the updated count and baseline
+ * @param passes the number of consecutive good samples
+ * @param sampledAt when the last one counted
  */
-public record Sampling(RolloutStatus rollout, GateReport report, boolean isPassed) {
+public record Sampling(
+        int passes,
+        Optional<Instant> sampledAt,
+        Optional<GateBaseline> baseline,
+        GateReport report,
+        boolean isPassed) {
 
     /** Reconciles are not evenly spaced, so a slightly early sample counts too. */
     private static final int EARLY_TICK_PERCENT = 80;
@@ -32,26 +38,18 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
     public static Sampling take(RolloutStatus rollout, GateContext context) {
         GateReport report = Gates.evaluate(context);
         GatesSpec spec = context.spec().rollout().gates();
-        RolloutStatus.Builder next =
-                rollout.toBuilder()
-                        .baseline(baseline(rollout, context, report).orElse(null))
-                        .gates(report.toStatus());
-        if (!report.isGoodSample()) {
-            return new Sampling(next.passes(0).build(), report, false);
-        }
-        int passes = rollout.passes();
-        if (isDue(rollout, spec, context.now())) {
+        int passes = report.isGoodSample() ? rollout.passes() : 0;
+        Optional<Instant> sampledAt = Optional.ofNullable(rollout.sampledAt());
+        if (report.isGoodSample() && isDue(rollout, spec, context.now())) {
             passes = Math.min(spec.samples(), passes + 1);
-            next.passes(passes).sampledAt(context.now());
+            sampledAt = Optional.of(context.now());
         }
-        return new Sampling(next.build(), report, passes >= spec.samples() && report.isPassed());
-    }
-
-    /** Returns the rollout with a new baseline, so that the gates must pass again from now on. */
-    public static RolloutStatus restart(RolloutStatus rollout, GateContext context) {
-        return rollout.toBuilder()
-                .baseline(Baselines.capture(context, context.network().height()))
-                .build();
+        return new Sampling(
+                passes,
+                sampledAt,
+                baseline(rollout, context, report),
+                report,
+                passes >= spec.samples() && report.isPassed());
     }
 
     private static boolean isDue(RolloutStatus rollout, GatesSpec spec, Instant now) {
@@ -77,7 +75,7 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
     private static GateBaseline renewed(
             GateContext context, GateBaseline from, long heightAtLastStart) {
         if (BlocksGate.needsNewBaseline(context, from)) {
-            return Baselines.capture(context, context.network().height());
+            return context.freshBaseline();
         }
         return HandshakesGate.needsNewBaseline(context, from)
                 ? Baselines.capture(context, Math.max(from.height(), heightAtLastStart))

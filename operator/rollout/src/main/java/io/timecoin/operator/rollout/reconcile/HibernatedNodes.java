@@ -10,7 +10,6 @@ import java.util.Map;
  * @param refused the masternodes that must keep running for now, each with the reason as a sentence fragment
  */
 public record HibernatedNodes(List<String> hibernated, Map<String, String> refused) {
-    static final HibernatedNodes NONE = new HibernatedNodes(List.of(), Map.of());
 
     public HibernatedNodes {
         hibernated = List.copyOf(hibernated);

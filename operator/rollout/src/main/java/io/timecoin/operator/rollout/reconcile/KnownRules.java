@@ -35,15 +35,11 @@ public final class KnownRules {
                                 .formatted(image, known, inForce));
     }
 
-    /** Adds the newest known rule set to the history records of the running revisions. */
-    public static void recordInHistory(ReconcileContext context) {
-        context.changeHistory(history ->
-                history.amended(past ->
-                        past.rules() == null ? withKnownRules(past, context.network()) : past));
-    }
-
-    private static RolloutRecord withKnownRules(RolloutRecord past, Network network) {
-        return network.masternodes(one -> one.runs(past.revision())).stream()
+    /** Returns the record with the newest rule set that its revision knows, once a node of it answers. */
+    static RolloutRecord addTo(RolloutRecord past, Network network) {
+        return network
+                .masternodes(one -> past.rules() == null && one.runs(past.revision()))
+                .stream()
                 .flatMap(one -> network.statusOf(one).stream())
                 .map(status -> past.withRules(status.rules().known()))
                 .findFirst()

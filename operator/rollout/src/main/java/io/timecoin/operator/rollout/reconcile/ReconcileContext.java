@@ -2,44 +2,34 @@ package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
-import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.operator.rollout.gates.GateReport;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Holds the state of one reconcile: its input, the rollout state, and the actions and events collected so far. It is
- * not thread-safe.
- */
+/** A read-only view of one reconcile: its input, and the {@link RolloutState} after the transitions so far. */
 public final class ReconcileContext {
     private final ReconcileInput input;
-
     private final List<Masternode> dropped;
-    private final List<Action> actions = new ArrayList<>();
-    private final List<RolloutEvent> events = new ArrayList<>();
-    private Optional<RolloutStatus> rollout;
-    private RevisionHistory history;
-
-    // What this reconcile has found, for the status.
-    private List<List<String>> plan = List.of();
-    private Optional<GateReport> gates = Optional.empty();
-    private Optional<String> windowOpening = Optional.empty();
-    private HibernatedNodes hibernatedNodes = HibernatedNodes.NONE;
-    private WaitReason waitReason = WaitReason.IN_PROGRESS;
+    private final RolloutState state;
 
     public ReconcileContext(ReconcileInput input) {
+        this(input, DroppedMasternodes.dropped(input), new RolloutState(input));
+    }
+
+    private ReconcileContext(ReconcileInput input, List<Masternode> dropped, RolloutState state) {
         this.input = input;
-        this.dropped = DroppedMasternodes.dropped(input);
-        this.rollout = Optional.ofNullable(input.previous().rollout());
-        this.history = RevisionHistory.of(input);
+        this.dropped = dropped;
+        this.state = state;
+    }
+
+    ReconcileContext after(UnaryOperator<RolloutState> transition) {
+        return new ReconcileContext(input, dropped, transition.apply(state));
     }
 
     public ReconcileInput input() {
@@ -56,12 +46,12 @@ public final class ReconcileContext {
 
     /** The rollout in progress, or the last. */
     public Optional<RolloutStatus> rollout() {
-        return rollout;
+        return state.rollout();
     }
 
     /** Returns the rollout in progress, if any. */
     public Optional<RolloutStatus> active() {
-        return rollout.filter(ReconcileContext::isActive);
+        return rollout().filter(RolloutPhase::isActive);
     }
 
     /** Returns the rollout in progress, which must exist. */
@@ -71,8 +61,8 @@ public final class ReconcileContext {
 
     /** Returns the rollout in progress, or the last one if the desired revision has failed. */
     public Optional<RolloutStatus> unresolvedRollout() {
-        boolean failed = history.hasFailed(input.desired().id());
-        return rollout.filter(last -> failed || isActive(last));
+        boolean failed = history().hasFailed(input.desired().id());
+        return rollout().filter(last -> failed || RolloutPhase.isActive(last));
     }
 
     /** Whether the desired revision is not yet stable and assigned everywhere, and is not known to fail. */
@@ -86,22 +76,22 @@ public final class ReconcileContext {
                                 one.isAssigned(desired)
                                         || isDropped(one)
                                         || unrevertable.contains(one.name()));
-        return !history.hasFailed(desired) && !(history.isStable(desired) && everywhere);
+        return !history().hasFailed(desired) && !(history().isStable(desired) && everywhere);
     }
 
     /** Returns the last revision that passed every gate on the whole network. */
     public Optional<Revision> stable() {
-        return history.stable();
+        return history().stable();
     }
 
     /** Names the masternodes that cannot move to a revision, because it is the stable one and their pool is newer. */
     public List<String> unrevertable(String target) {
-        if (!history.isStable(target)) {
+        if (!history().isStable(target)) {
             return List.of();
         }
         return network()
                 .masternodes(
-                        one -> !one.hasTemplateOf(target) && !history.stableHasPool(one.pool()))
+                        one -> !one.hasTemplateOf(target) && !history().stableHasPool(one.pool()))
                 .stream()
                 .map(Masternode::name)
                 .toList();
@@ -109,7 +99,7 @@ public final class ReconcileContext {
 
     /** Whether the spec goes back to what has run before; see {@link RevisionHistory#isRevert}. */
     public boolean isRevert() {
-        return history.isRevert(input);
+        return history().isRevert(input);
     }
 
     /** Returns the masternodes that the spec has dropped and that will leave; see {@link DroppedMasternodes#dropped}. */
@@ -132,52 +122,7 @@ public final class ReconcileContext {
     }
 
     public RevisionHistory history() {
-        return history;
-    }
-
-    /** Returns the pending waves while the rollout is suspended. */
-    public List<List<String>> plan() {
-        return plan;
-    }
-
-    /** Why the rollout waits, for a condition. */
-    public WaitReason waitReason() {
-        return waitReason;
-    }
-
-    public void waitReason(WaitReason reason) {
-        waitReason = reason;
-    }
-
-    /** Returns the formatted opening time of the maintenance window, if a due rollout waits for it. */
-    public Optional<String> windowOpening() {
-        return windowOpening;
-    }
-
-    public void windowOpening(Optional<String> next) {
-        windowOpening = next;
-    }
-
-    /** Returns the individually hibernated masternodes after this reconcile. */
-    public HibernatedNodes hibernatedNodes() {
-        return hibernatedNodes;
-    }
-
-    public void hibernatedNodes(HibernatedNodes next) {
-        hibernatedNodes = next;
-    }
-
-    public List<Action> actions() {
-        return actions;
-    }
-
-    public List<RolloutEvent> events() {
-        return events;
-    }
-
-    /** Returns the gate results of this reconcile, if the gates were evaluated. */
-    public Optional<GateReport> gates() {
-        return gates;
+        return state.history();
     }
 
     /** Returns the target revision: that of the rollout, or the stable one during a rollback. */
@@ -199,63 +144,13 @@ public final class ReconcileContext {
         return RolloutPhase.of(current());
     }
 
+    /** Whether a rollback is in progress. */
     public boolean isRollback() {
-        return phase() instanceof RolloutPhase.RollingBack;
+        return active().isPresent() && phase() instanceof RolloutPhase.RollingBack;
     }
 
-    private static boolean isActive(RolloutStatus rollout) {
-        return !(RolloutPhase.of(rollout) instanceof RolloutPhase.Ended);
-    }
-
-    public void set(RolloutStatus next) {
-        rollout = Optional.of(next);
-    }
-
-    public void change(UnaryOperator<RolloutStatus.Builder> change) {
-        rollout = rollout.map(last -> change.apply(last.toBuilder()).build());
-    }
-
-    /** Records what the rollout waits for, and ends the state transitions of this reconcile. */
-    public Transition waitFor(String what) {
-        return waitFor(what, WaitReason.IN_PROGRESS);
-    }
-
-    public Transition waitFor(String what, WaitReason reason) {
-        return waitFor(Obstacle.of(what), reason);
-    }
-
-    public Transition waitFor(Obstacle what) {
-        return waitFor(what, WaitReason.IN_PROGRESS);
-    }
-
-    public Transition waitFor(Obstacle what, WaitReason reason) {
-        waitReason = reason;
-        change(next -> next.waitingFor(what.message()).awaitedMasternodes(what.masternodes()));
-        return new Transition.Wait();
-    }
-
-    public void changeHistory(UnaryOperator<RevisionHistory> change) {
-        history = change.apply(history);
-    }
-
-    /** Adds a rollout that has ended to the history. */
-    public void record(RolloutRecord ended) {
-        history = history.withRecord(ended, input.spec().rollout().historyLimit());
-    }
-
-    public void plan(List<List<String>> waves) {
-        plan = waves;
-    }
-
-    public void recordGates(GateReport report) {
-        gates = Optional.of(report);
-    }
-
-    public void addAction(Action action) {
-        actions.add(action);
-    }
-
-    public void emit(EventReason reason, String message) {
-        events.add(new RolloutEvent(reason, message));
+    /** Whether the rollout's own work is being timed: a wave from its first restart on, or gates that have yet to pass. */
+    public boolean isBeingChecked() {
+        return current().deadlineAt() != null;
     }
 }

@@ -74,6 +74,11 @@ public sealed interface RolloutPhase {
         };
     }
 
+    /** Whether the rollout is in progress. */
+    static boolean isActive(RolloutStatus rollout) {
+        return !(of(rollout) instanceof Ended);
+    }
+
     private static RolloutPhase ofUpgrade(RolloutStatus rollout) {
         PreflightStatus preflight = rollout.preflight();
         HoldStatus hold = rollout.hold();

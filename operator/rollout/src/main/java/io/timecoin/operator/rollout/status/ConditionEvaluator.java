@@ -1,23 +1,24 @@
 package io.timecoin.operator.rollout.status;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Evaluates the conditions that all platforms share, in the order of the status. */
 final class ConditionEvaluator {
     private ConditionEvaluator() {}
 
-    static List<Condition> evaluate(
+    static List<ConditionResult> evaluate(
             ReconcileContext context,
+            Move.Wait wait,
             Optional<ScalingStatus> scaling,
-            ConnectionMatrix matrix,
-            @Nullable Long generation) {
+            HibernatedNodes hibernated,
+            ConnectionMatrix matrix) {
         Network network = context.network();
         HealthConditions health = new HealthConditions(context, network);
         List<ConditionResult> results = new ArrayList<>();
@@ -30,14 +31,11 @@ final class ConditionEvaluator {
             results.add(health.paymentsFinal());
             results.add(new VersionCondition(context, network).evaluate());
         }
-        results.add(RolloutCondition.evaluate(context));
+        results.add(RolloutCondition.evaluate(context, wait));
         results.add(new ScalingCondition(context).evaluate(scaling));
         results.addAll(new SeatConditions(network, context.now()).evaluate());
-        HibernationConditions.ofMasternodes(context.hibernatedNodes()).ifPresent(results::add);
+        HibernationConditions.ofMasternodes(hibernated).ifPresent(results::add);
         results.add(health.degraded());
-        return results.stream()
-                .map(result ->
-                        result.condition(context.input().previous(), generation, context.now()))
-                .toList();
+        return results;
     }
 }

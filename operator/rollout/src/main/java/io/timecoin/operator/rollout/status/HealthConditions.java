@@ -15,6 +15,7 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.Optional;
@@ -156,7 +157,7 @@ record HealthConditions(ReconcileContext context, Network network) {
     ConditionResult degraded() {
         ConditionType type = ConditionType.DEGRADED;
         Optional<ConditionResult> stopped =
-                RolloutCondition.ofUnresolved(context)
+                RolloutCondition.ofUnresolved(context, WaitReason.IN_PROGRESS)
                         .filter(_ -> context.active().isEmpty())
                         .filter(rollout ->
                                 rollout.reason() == ConditionReason.FAILED

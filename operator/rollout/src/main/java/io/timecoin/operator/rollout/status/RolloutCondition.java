@@ -5,6 +5,7 @@ import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
@@ -18,21 +19,21 @@ import java.util.Optional;
 final class RolloutCondition {
     private RolloutCondition() {}
 
-    static ConditionResult evaluate(ReconcileContext context) {
-        return ofUnresolved(context).orElseGet(() -> ofIdle(context));
+    static ConditionResult evaluate(ReconcileContext context, Move.Wait wait) {
+        return ofUnresolved(context, wait.reason()).orElseGet(() -> ofIdle(context, wait));
     }
 
     /** Returns the condition while a rollout is in progress, or the desired revision has failed. */
-    static Optional<ConditionResult> ofUnresolved(ReconcileContext context) {
+    static Optional<ConditionResult> ofUnresolved(ReconcileContext context, WaitReason waitReason) {
         return context.unresolvedRollout()
                 .map(rollout ->
                         no(
                                 ConditionType.ROLLOUT_COMPLETE,
-                                reason(rollout, context.waitReason()),
+                                reason(rollout, waitReason),
                                 message(rollout) + unrevertable(context, rollout)));
     }
 
-    private static ConditionResult ofIdle(ReconcileContext context) {
+    private static ConditionResult ofIdle(ReconcileContext context, Move.Wait wait) {
         ConditionType type = ConditionType.ROLLOUT_COMPLETE;
         String image = context.input().desired().image();
         if (context.isRolloutDue() && context.input().hibernation().isPresent()) {
@@ -41,15 +42,15 @@ final class RolloutCondition {
                     ConditionReason.HIBERNATED,
                     image + " rolls out after the network resumes");
         }
-        if (context.windowOpening().isPresent()) {
+        if (wait.windowOpening().isPresent()) {
             String when =
                     "%s waits for rollout.window, which opens %s"
-                            .formatted(image, context.windowOpening().get());
+                            .formatted(image, wait.windowOpening().get());
             return no(type, ConditionReason.OUTSIDE_WINDOW, when);
         }
         if (context.isRolloutDue()) {
             String plan =
-                    MessageText.count(context.plan().size(), "wave")
+                    MessageText.count(wait.plan().size(), "wave")
                             + " pending until rollout.paused is unset";
             return no(type, ConditionReason.PAUSED, plan);
         }

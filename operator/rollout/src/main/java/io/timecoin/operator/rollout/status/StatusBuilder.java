@@ -11,6 +11,8 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +26,16 @@ public final class StatusBuilder {
     /**
      * Builds the whole status.
      *
+     * @param wait why the rollout goes no further in this reconcile
      * @param scaling the masternode that is joining or leaving
      * @param generation the observed generation of the spec
      */
     public static TimeNetworkStatus build(
-            ReconcileContext context, Optional<ScalingStatus> scaling, @Nullable Long generation) {
+            ReconcileContext context,
+            Move.Wait wait,
+            Optional<ScalingStatus> scaling,
+            HibernatedNodes hibernated,
+            @Nullable Long generation) {
         Network network = context.network();
         ConnectionMatrix matrix = ConnectionMatrix.of(network);
         TimeNetworkStatus status =
@@ -51,7 +58,7 @@ public final class StatusBuilder {
                         .rollout(context.rollout().map(StatusBuilder::summarised).orElse(null))
                         .scaling(scaling.orElse(null))
                         .hibernation(context.input().hibernation().orElse(null))
-                        .hibernated(context.hibernatedNodes().hibernated())
+                        .hibernated(hibernated.hibernated())
                         .stable(
                                 context.stable()
                                         .map(stable ->
@@ -60,12 +67,20 @@ public final class StatusBuilder {
                                                         stable.image(),
                                                         context.history().stableFields().hashes()))
                                         .orElse(null))
-                        .plan(numbered(context.plan()))
+                        .plan(numbered(wait.plan()))
                         .failedRevision(context.history().failed().orElse(null))
                         .history(context.history().records())
                         .members(Members.of(context))
                         .conditions(
-                                ConditionEvaluator.evaluate(context, scaling, matrix, generation))
+                                ConditionEvaluator.evaluate(
+                                                context, wait, scaling, hibernated, matrix)
+                                        .stream()
+                                        .map(result ->
+                                                result.condition(
+                                                        context.input().previous(),
+                                                        generation,
+                                                        context.now()))
+                                        .toList())
                         .build();
         return Kstatus.addTo(status, context.input().previous(), context.input().now());
     }

@@ -58,6 +58,7 @@ abstract class GateFixture {
                                 network,
                                 Revision.of(spec),
                                 Set.of("gold-0"),
+                                Set.of(),
                                 isAllAtOnce,
                                 isFinalGate,
                                 baseline,

@@ -1,0 +1,41 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Step;
+import java.util.Optional;
+
+/**
+ * The duties that hold in every phase, so that no phase can forget one. The components are the results of the last ones.
+ *
+ * @param scaling the masternode that is joining or leaving
+ */
+record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Step step) {
+    /** Those before the transitions, also while the rollout is paused or has ended. */
+    static Step before(ReconcileContext context) {
+        return Step.of(context, RolloutState::countMissedSlots)
+                .then(RestartRequests::adopt)
+                .then(AbortHandler::handle);
+    }
+
+    /** Those of a rollout in progress, before each evaluation of its phase. They may end or fail it. */
+    static Step during(ReconcileContext context) {
+        return LostMasternodes.update(context)
+                .then(HaltedUpgrade::evaluate)
+                .then(RevisionFaults::find);
+    }
+
+    /** Those after the transitions, also during hibernation and without a rollout. */
+    static Duties after(Step rollout) {
+        ReconcileContext context = rollout.context();
+        Scaling.Progress scaling = Scaling.next(context);
+        HibernatedNodes hibernated = HibernationPlanner.plan(context);
+        Step step =
+                rollout.followedBy(scaling.step())
+                        .act(HibernationPlanner.terminations(context, hibernated))
+                        .followedBy(Step.of(context, RolloutState::recordKnownRules));
+        return new Duties(scaling.status(), hibernated, step);
+    }
+}

@@ -1,0 +1,86 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.operator.rollout.gates.GateReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The result of a part of the state machine.
+ *
+ * @param context the view of the rollout after it
+ * @param gates the gate results, if it evaluated the gates
+ */
+public record Step(
+        ReconcileContext context,
+        List<RolloutEvent> events,
+        List<Action> actions,
+        Optional<GateReport> gates,
+        Move move) {
+
+    /** Returns a step that changes nothing, and leaves the next move open. */
+    public static Step of(ReconcileContext context) {
+        return new Step(context, List.of(), List.of(), Optional.empty(), new Move.Evaluate());
+    }
+
+    /** Returns a step that makes a transition, and leaves the next move open. */
+    public static Step of(ReconcileContext context, UnaryOperator<RolloutState> transition) {
+        return of(context.after(transition));
+    }
+
+    /** Continues with another part, unless this one has chosen a move. */
+    public Step then(Function<ReconcileContext, Step> part) {
+        return move instanceof Move.Evaluate ? followedBy(part.apply(context)) : this;
+    }
+
+    /** Appends a step that began with the view after this one. */
+    public Step followedBy(Step later) {
+        return new Step(
+                later.context,
+                concat(events, later.events),
+                concat(actions, later.actions),
+                later.gates.or(() -> gates),
+                later.move);
+    }
+
+    public Step emit(EventReason reason, String message) {
+        return new Step(
+                context,
+                concat(events, List.of(new RolloutEvent(reason, message))),
+                actions,
+                gates,
+                move);
+    }
+
+    public Step act(List<? extends Action> more) {
+        return new Step(context, events, concat(actions, more), gates, move);
+    }
+
+    public Step withGates(GateReport report) {
+        return new Step(context, events, actions, Optional.of(report), move);
+    }
+
+    public Step to(Move next) {
+        return new Step(context, events, actions, gates, next);
+    }
+
+    /** Records what the rollout waits for, and ends this reconcile's transitions. */
+    public Step waitFor(Obstacle what, WaitReason reason) {
+        return followedBy(of(context, state -> state.waitFor(what)).to(new Move.Wait(reason)));
+    }
+
+    public Step waitFor(Obstacle what) {
+        return waitFor(what, WaitReason.IN_PROGRESS);
+    }
+
+    /** Gives a wait another reason; any other move stays. */
+    public Step because(WaitReason reason) {
+        return move instanceof Move.Wait ? to(new Move.Wait(reason)) : this;
+    }
+
+    private static <T> List<T> concat(List<T> first, List<? extends T> second) {
+        return Stream.<T>concat(first.stream(), second.stream()).toList();
+    }
+}
