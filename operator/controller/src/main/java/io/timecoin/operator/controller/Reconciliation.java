@@ -123,34 +123,15 @@ final class Reconciliation {
         supporting().applyMonitor(client).ifPresent(auxiliary::add);
         fetchJoinedGenesis(members);
 
-        TimeNetworkStatus before = status.stored();
-        Map<String, PreflightResult> checked = preflight.run(before);
-        Workloads workloads =
-                new Workloads(
-                        Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
-                        new MissingObjects(cluster, applier, revisions)
-                                .ofWave(before, members.masternodes()));
-        Observation observed = observe(members).withPreflight(checked).withWorkloads(workloads);
-        Instant now = operator.clock().instant();
-        TimeNetwork resolved = JoinedChain.resolve(network, members::genesis);
-        Decision decision = Rollout.decide(resolved, observed, before, now);
-        TimeNetworkStatus decided =
-                registrations(members)
-                        .collateral(() -> operator.observer().firstReady(network, cluster))
-                        .addTo(decision.status(), before);
-        TimeNetworkStatus next = reconcileRepair(publisher.withConditions(decided, auxiliary, now));
-
+        Decision decision = decide(observe(members), members, auxiliary);
         hasObserved = true;
-        if (!publisher.store(decision, next, auxiliary, now)) {
+        if (!store(decision, auxiliary)) {
             return RequeueDelays.IMMEDIATE;
         }
-        checkpoint.save(next);
-        preflight.removeEnded(before, next);
-
-        act(decision, next, members);
-        return publisher.clearIncident(next)
+        act(decision, members);
+        return publisher.clearIncident(decision.status())
                 ? RequeueDelays.after(
-                        decision, resolved.getSpec().chain().blockInterval().duration())
+                        decision, resolved(members).getSpec().chain().blockInterval().duration())
                 : RequeueDelays.IMMEDIATE;
     }
 
@@ -209,7 +190,18 @@ final class Reconciliation {
         }
     }
 
+    /** Observes the masternodes and their workloads, and runs the checks that the stored status waits for. */
     private Observation observe(NetworkMembers members) {
+        Map<String, PreflightResult> checked = preflight.run(status.stored());
+        Workloads workloads =
+                new Workloads(
+                        Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
+                        new MissingObjects(cluster, applier, revisions)
+                                .ofWave(status.stored(), members.masternodes()));
+        return poll(members).withPreflight(checked).withWorkloads(workloads);
+    }
+
+    private Observation poll(NetworkMembers members) {
         return operator.observer()
                 .observe(
                         network,
@@ -219,16 +211,37 @@ final class Reconciliation {
                         cluster);
     }
 
-    /** Advances a requested repair Job, and adds its state to the status. */
-    private TimeNetworkStatus reconcileRepair(TimeNetworkStatus decided) throws IncidentException {
+    /** Returns the decision of the rollout core, with the controller's own parts in its status. */
+    private Decision decide(
+            Observation observed, NetworkMembers members, List<ConditionResult> auxiliary)
+            throws IncidentException {
+        Instant now = operator.clock().instant();
+        Decision decision = Rollout.decide(resolved(members), observed, status.stored(), now);
         Optional<RepairStatus> repair =
-                new Repair(network, cluster, applier).reconcile(status.stored(), decided);
-        return decided.toBuilder().repair(repair.orElse(null)).build();
+                new Repair(network, cluster, applier).reconcile(status.stored(), decision.status());
+        TimeNetworkStatus next =
+                registrations(members)
+                        .collateral(() -> operator.observer().firstReady(network, cluster))
+                        .addTo(
+                                decision.status().toBuilder().repair(repair.orElse(null)).build(),
+                                status.stored());
+        return decision.withStatus(publisher.withConditions(next, auxiliary, now));
+    }
+
+    /** Returns false on a conflict, which voids the decision. */
+    private boolean store(Decision decision, List<ConditionResult> auxiliary)
+            throws IncidentException {
+        TimeNetworkStatus previous = status.stored();
+        if (!publisher.store(decision, auxiliary)) {
+            return false;
+        }
+        checkpoint.save(decision.status());
+        preflight.removeEnded(previous, decision.status());
+        return true;
     }
 
     /** Executes the actions, and reverts drift unless they have left the cached workloads out of date. */
-    private void act(Decision decision, TimeNetworkStatus next, NetworkMembers members)
-            throws IncidentException {
+    private void act(Decision decision, NetworkMembers members) throws IncidentException {
         StatefulSetManager sets = statefulSets(members);
         ActionExecutor executor =
                 new ActionExecutor(
@@ -237,9 +250,13 @@ final class Reconciliation {
             executor.act(action);
         }
         if (decision.actions().stream().noneMatch(ActionExecutor::changesWorkloads)) {
-            sets.repair(next);
-            revisions.removeUnused(next);
+            sets.repair(decision.status());
+            revisions.removeUnused(decision.status());
         }
+    }
+
+    private TimeNetwork resolved(NetworkMembers members) {
+        return JoinedChain.resolve(network, members::genesis);
     }
 
     private StatefulSetManager statefulSets(NetworkMembers members) {
@@ -290,10 +307,9 @@ final class Reconciliation {
             return stored;
         }
         NetworkMembers members = identities.readWithoutChecks();
-        Observation observed = observe(members).withPreflight(Map.of());
+        Observation observed = poll(members).withPreflight(Map.of());
         Instant now = operator.clock().instant();
-        TimeNetwork resolved = JoinedChain.resolve(network, members::genesis);
-        TimeNetworkStatus fresh = Rollout.decide(resolved, observed, stored, now).status();
+        TimeNetworkStatus fresh = Rollout.decide(resolved(members), observed, stored, now).status();
         return ObservedStatus.of(
                 stored, publisher.withConditions(fresh, auxiliary().observe(members), now));
     }

@@ -24,19 +24,16 @@ record StatusPublisher(
     /**
      * Stores a decision, and then emits its events. An earlier incident stays in the status until {@link #clearIncident}.
      *
-     * @param next the decision's status with the controller's own conditions, {@code auxiliary}
+     * @param auxiliary the controller's own conditions, which the decision's status includes
      * @return false on a conflict, which voids the decision
      */
-    boolean store(
-            Decision decision,
-            TimeNetworkStatus next,
-            List<ConditionResult> auxiliary,
-            Instant now) {
+    boolean store(Decision decision, List<ConditionResult> auxiliary) {
+        Instant now = operator.clock().instant();
         TimeNetworkStatus previous = status.stored();
         TimeNetworkStatus shown =
                 IncidentStatus.hasIncident(previous)
-                        ? withKstatus(IncidentStatus.carryOver(previous, next))
-                        : next;
+                        ? withKstatus(IncidentStatus.carryOver(previous, decision.status()))
+                        : decision.status();
         operator.metrics().export(network, shown);
         boolean needsWrite = !decision.isQuiet() || StatusWriter.needsUpdate(previous, shown, now);
         if (needsWrite && !status.store(shown)) {

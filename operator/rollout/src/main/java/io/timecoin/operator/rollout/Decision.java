@@ -32,4 +32,9 @@ public record Decision(
     public boolean isQuiet() {
         return actions.isEmpty() && events.isEmpty();
     }
+
+    /** Returns a copy with a status to which the platform has added its own parts. */
+    public Decision withStatus(TimeNetworkStatus whole) {
+        return new Decision(actions, whole, events, recheckAfter, gates);
+    }
 }
