@@ -1,37 +1,51 @@
 package io.timecoin.console.page;
 
+import io.timecoin.crds.v1alpha1.status.GateStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.gates.GateName;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says in words what a rollout waits for. The conditions name the gate and its measurement, for operators and scripts. */
 final class GateWords {
-    private static final Pattern AT_GATE =
-            Pattern.compile("(?:wave (\\d+)/(\\d+)|([^:]+)): (\\w+): (.*)");
-
-    /** A gate that only needs time to pass. Its figures change with every poll. */
-    private static final Pattern COUNTING = Pattern.compile(".* for [\\d.]+s, expected [\\d.]+s");
-
     private GateWords() {}
 
-    /** Rewords a message of the form {@code wave 1/4: GATE: DETAIL}, and returns any other as it is. */
-    static String of(String message) {
-        Matcher parts = AT_GATE.matcher(message);
-        if (!parts.matches()) {
-            return message;
-        }
+    /** Names the gate that the rollout waits for. Any other wait keeps the message of its condition. */
+    static Optional<String> of(RolloutProgress progress) {
+        return progress.message().map(message -> atGate(progress).orElse(message));
+    }
+
+    private static Optional<String> atGate(RolloutProgress progress) {
+        RolloutStatus rollout = progress.rollout();
         String step =
-                parts.group(1) == null
-                        ? parts.group(3)
-                        : "wave %s of %s".formatted(parts.group(1), parts.group(2));
-        String detail =
-                COUNTING.matcher(parts.group(5)).matches() ? "" : " (" + parts.group(5) + ")";
-        return Stream.of(GateName.values())
-                .filter(gate -> gate.text().equals(parts.group(4)))
-                .findFirst()
-                .map(gate -> step + " waits for " + awaited(gate) + detail)
-                .orElse(message);
+                RolloutPhase.of(rollout) instanceof RolloutPhase.Wave
+                        ? "wave %d of %d".formatted(rollout.wave(), rollout.waves())
+                        : Objects.requireNonNullElse(rollout.summary(), "the rollout");
+        // The results stay in the status while the rollout waits for something else.
+        return rollout.gates().stream()
+                .filter(gate -> (gate.name() + ": " + gate.message()).equals(rollout.waitingFor()))
+                .flatMap(gate ->
+                        Stream.of(GateName.values())
+                                .filter(name -> name.text().equals(gate.name()))
+                                .map(name ->
+                                        step
+                                                + " waits for "
+                                                + awaited(name)
+                                                + detail(progress, name, gate)))
+                .findFirst();
+    }
+
+    /** At first, stability only needs time to pass, and its figures change with every poll. */
+    private static String detail(RolloutProgress progress, GateName name, GateStatus gate) {
+        return name == GateName.STABILITY && progress.isWaveRecent()
+                ? ""
+                : " (%s)"
+                        .formatted(
+                                Diagnosis.explainRestart(
+                                        String.valueOf(gate.message()), progress.restarting()));
     }
 
     private static String awaited(GateName gate) {

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.List;
@@ -59,13 +58,11 @@ final class PageHeader {
 
     private static void addBanner(ObjectNode json, String network, HealthSummary health) {
         Diagnosis diagnosis = Diagnosis.of(network, health);
-        String progress = health.rolloutProgress().flatMap(RolloutProgress::message).orElse("");
+
         json.put("level", released(health.level()))
                 .put("sentence", diagnosis.sentence())
                 .put("advice", diagnosis.advice())
-                .put(
-                        "progress",
-                        GateWords.of(Diagnosis.explainRestart(progress, health.restarting())));
+                .put("progress", health.rolloutProgress().flatMap(GateWords::of).orElse(""));
         addConditions(json.putArray("troubles"), health.unhealthy());
         addConditions(json.putArray("warnings"), health.warnings());
     }
