@@ -2,7 +2,9 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -31,7 +33,11 @@ final class LostMasternodes {
                         .filter(name -> !isStillAway(context, name))
                         .toList();
         List<String> gone =
-                downOnStable(context).filter(Masternode::isGone).map(Masternode::name).toList();
+                Stream.concat(
+                                downOnStable(context).filter(Masternode::isGone),
+                                goneBeforeRestart(context))
+                        .map(Masternode::name)
+                        .toList();
         Step step = Step.of(context, state -> state.lose(gone, back));
         return gone.isEmpty()
                 ? step
@@ -45,23 +51,55 @@ final class LostMasternodes {
 
     /** Returns the masternodes that are down on the stable revision, and neither excused nor restarted by the wave. */
     static Stream<Masternode> downOnStable(ReconcileContext context) {
-        RolloutStatus rollout = context.rollout().orElseThrow();
+        List<String> excused = context.rollout().orElseThrow().excused();
+        List<String> restarted = restartedOnStable(context);
         return context.network().masternodes(context.network()::isDown).stream()
-                .filter(one ->
-                        context.stable()
-                                .filter(stable -> one.hasTemplateOf(stable.id()))
-                                .isPresent())
-                .filter(one ->
-                        !rollout.excused().contains(one.name()) && !mayBeRestarting(rollout, one));
+                .filter(one -> isOnStable(context, one))
+                .filter(one -> !excused.contains(one.name()) && !restarted.contains(one.name()));
     }
 
-    /** A wave has a deadline from its first restart on, which the observed StatefulSets may not show yet. */
-    private static boolean mayBeRestarting(RolloutStatus rollout, Masternode masternode) {
-        boolean isOutdated =
-                !masternode.isAssigned(rollout.revision())
-                        && !(RolloutPhase.of(rollout) instanceof RolloutPhase.RollingBack);
-        return rollout.upgrading().contains(masternode.name())
-                && (rollout.deadlineAt() != null || !isOutdated);
+    /** Names the masternodes of the wave that have the stable revision, and may be gone because the wave has restarted them. */
+    static List<String> restartedOnStable(ReconcileContext context) {
+        if (context.active().isEmpty()) {
+            return List.of();
+        }
+        RolloutStatus rollout = context.current();
+        // The observed StatefulSets may not show the last assignments yet, which the wave awaits.
+        List<String> assigned = context.isBeingChecked() ? rollout.awaitedMasternodes() : List.of();
+        boolean isInherited = context.phase() instanceof RolloutPhase.BeforeWaves;
+        return context
+                .network()
+                .masternodes(
+                        one -> rollout.upgrading().contains(one.name()) && isOnStable(context, one))
+                .stream()
+                .filter(one ->
+                        isInherited
+                                || one.isAssigned(context.target().id())
+                                || assigned.contains(one.name()))
+                .map(Masternode::name)
+                .toList();
+    }
+
+    /** A dead host is known as such only after a while, in which a wave may assign its masternode the change. */
+    private static Stream<Masternode> goneBeforeRestart(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        return context
+                .network()
+                .masternodes(one -> one.container() instanceof ContainerState.Stopped)
+                .stream()
+                .filter(one ->
+                        rollout.upgrading().contains(one.name())
+                                && !rollout.excused().contains(one.name()))
+                .filter(one ->
+                        !isOnStable(context, one)
+                                && context.stable()
+                                        .map(Revision::id)
+                                        .filter(one::runs)
+                                        .isPresent());
+    }
+
+    private static boolean isOnStable(ReconcileContext context, Masternode masternode) {
+        return context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
     }
 
     private static boolean isStillAway(ReconcileContext context, String name) {

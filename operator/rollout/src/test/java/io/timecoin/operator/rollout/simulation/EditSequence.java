@@ -110,6 +110,7 @@ final class EditSequence {
 
     /** @param withClusterEvents whether other tools also restart masternodes, prune ConfigMaps and scan ports */
     void run(boolean withClusterEvents) {
+        network.nodes().forEach(node -> node.isPod = withClusterEvents);
         try {
             for (int i = 0; i < STEPS; i++) {
                 step();

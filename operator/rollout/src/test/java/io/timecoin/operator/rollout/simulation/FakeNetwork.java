@@ -167,6 +167,7 @@ public final class FakeNetwork {
         FakeNode node = node(name);
         node.assigned = revision;
         node.restarts = 0;
+        node.wasDisturbed = node.hostBroken;
         boolean isNeeded = node.needed || (asks && isLive(name));
         node.waitsToStop = isNeeded && !atOnce;
         if (!node.waitsToStop) {
@@ -244,6 +245,7 @@ public final class FakeNetwork {
     public void breakHost(String name, boolean broken) {
         FakeNode node = node(name);
         node.hostBroken = broken;
+        node.wasDisturbed = true;
         node.upAt = now.plus(FakeNode.START_TIME);
     }
 

@@ -44,6 +44,12 @@ final class FakeNode {
     /** Whether a stranger fails a handshake with it every second. */
     boolean isScanned;
 
+    /** Whether it has no container while it starts, as a Pod that is replaced. */
+    boolean isPod;
+
+    /** Whether something other than its platform has stopped it since its last assignment. */
+    boolean wasDisturbed;
+
     FakeNode(String name, String pool, Tier tier, Optional<String> zone) {
         this.name = name;
         this.pool = pool;
@@ -101,6 +107,9 @@ final class FakeNode {
         }
         if (imageMissing) {
             return new ContainerState.Waiting("ImagePullBackOff");
+        }
+        if (isPod && restarts == 0 && !isUp(now)) {
+            return new ContainerState.Waiting("ContainerCreating");
         }
         boolean backingOff = restarts > 0 && !isUp(now);
         return backingOff

@@ -47,6 +47,9 @@ public final class FakeOperator {
     /** The revisions whose ConfigMap has been deleted. */
     final Set<String> pruned = new TreeSet<>();
 
+    /** The pools whose own ConfigMap has been deleted. */
+    final Set<String> poolsWithoutObject = new TreeSet<>();
+
     private Optional<Function<String, Optional<PreflightResult>>> preflight = Optional.empty();
     private final List<RolloutEvent> events = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
@@ -95,6 +98,7 @@ public final class FakeOperator {
                         ? Objects.requireNonNull(stored.stable()).revision()
                         : rollout.revision();
         Map<String, String> missing = new TreeMap<>();
+        poolsWithoutObject.forEach(pool -> missing.put(pool, "ConfigMap " + pool));
         if (pruned.contains(target)) {
             network.nodes().forEach(node -> missing.put(node.pool, "ConfigMap settings-" + target));
         }

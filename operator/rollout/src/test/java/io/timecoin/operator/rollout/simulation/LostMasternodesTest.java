@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voter that does not run the change goes away during a rollout. */
 class LostMasternodesTest {
@@ -92,6 +93,63 @@ class LostMasternodesTest {
 
         assertThat(scenario.rollout().failure()).contains(LOST + " is in a crash loop");
         assertThat(scenario.eventMessages(EventReason.MASTERNODE_LOST)).isEmpty();
+    }
+
+    @Test
+    void oneThatGoesAwayAfterItsPartnerInTheWaveHasRestartedIsNotBlamed() {
+        Scenario scenario = Scenario.running(SEVEN).upgrade(NEW, Behaviour.GOOD);
+        scenario.operator.poolsWithoutObject.add("bronze");
+        scenario.runUntilWave(1);
+        assertThat(scenario.rollout().upgrading()).containsExactly("free-0", "bronze-0");
+        assertThat(scenario.network.starts("bronze-0")).isOne();
+
+        scenario.network.breakHost("bronze-0", true);
+
+        assertWaitsFor("bronze-0", scenario);
+    }
+
+    @Test
+    void oneWhoseHostDiesBeforeItRunsItsNewRevisionIsNotBlamed() {
+        Scenario scenario = Scenario.running(SEVEN).upgrade(NEW, Behaviour.GOOD);
+        scenario.network.need("bronze-0", true);
+        scenario.runUntilWave(1);
+        assertThat(scenario.network.revisionOf("bronze-0")).isEqualTo(Revision.of(SEVEN).id());
+
+        scenario.network.breakHost("bronze-0", true);
+
+        assertWaitsFor("bronze-0", scenario);
+    }
+
+    private static void assertWaitsFor(String lost, Scenario scenario) {
+        scenario.run(Duration.ofMinutes(2));
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.rollout().lostMasternodes()).containsExactly(lost);
+        assertThat(scenario.rollout().waitingFor()).startsWith("masternodes down: ").contains(lost);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneThatASupersededWaveRestartsIsNotLostAndStaysGated(boolean byAnEdit) {
+        Scenario scenario = Scenario.running(FOUR);
+        scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Passed()));
+        scenario.network.node("free-0").isPod = true;
+        scenario.network.names().forEach(scenario.network::wantRestart);
+        scenario.runUntil(Duration.ofMinutes(1), _ -> scenario.network.starts("free-0") == 2);
+        scenario.network.node("free-0").upAt = scenario.network.now().plusSeconds(10);
+
+        if (byAnEdit) {
+            scenario.upgrade(NEW, Behaviour.GOOD);
+        } else {
+            scenario.network.wantRestart("gold-0");
+        }
+        scenario.run(Duration.ofSeconds(5));
+
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_SUPERSEDED)).hasSize(1);
+        assertThat(scenario.rollout().upgrading()).containsExactly("free-0");
+        assertThat(scenario.rollout().excused()).isEmpty();
+        scenario.runUntil(RolloutStep.COMPLETE);
+        assertThat(scenario.eventMessages(EventReason.MASTERNODE_LOST)).isEmpty();
+        assertThat(scenario.operator.violations()).isEmpty();
     }
 
     @Test

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.simulation.FakeRevisions.Template;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +29,11 @@ final class RolloutProperties {
             Optional<Template> template,
             boolean wasLive,
             boolean wasStarted,
-            boolean wantedRestart) {}
+            boolean wantedRestart,
+            boolean wasDisturbed) {}
+
+    /** A masternode that started longer ago than this is no longer part of a superseded wave. */
+    private static final Duration RESTART_TIME = Duration.ofSeconds(10);
 
     private final Scenario scenario;
     private final FakeNetwork network;
@@ -63,11 +70,19 @@ final class RolloutProperties {
 
     /** Notes that a host has failed or come back. */
     void hostChanged(FakeNode node) {
+        RolloutStatus rollout = scenario.rollout();
+        boolean isYetToRestart =
+                rollout.step() == RolloutStep.UPGRADING
+                        && !scenario.revisions
+                                .assignedTo(node)
+                                .equals(scenario.revisions.of(rollout.revision(), node.pool))
+                        && node.startedAt.plus(RESTART_TIME).isBefore(rollout.startedAt());
+        boolean isRestarting = rollout.upgrading().contains(node.name) && !isYetToRestart;
         boolean isUntouched =
                 scenario.revisions
                                 .assignedTo(node)
                                 .equals(scenario.revisions.of(stable(), node.pool))
-                        && !scenario.rollout().upgrading().contains(node.name);
+                        && !isRestarting;
         if (node.hostBroken && isUntouched) {
             lostOnStable.add(node.name);
         } else {
@@ -90,7 +105,8 @@ final class RolloutProperties {
                             scenario.revisions.assignedTo(node),
                             node.isSynced(network.now()),
                             !node.assigned.isEmpty(),
-                            node.restartWanted));
+                            node.restartWanted,
+                            node.wasDisturbed));
         }
         RolloutStep step = scenario.rollout().step();
 
@@ -102,6 +118,8 @@ final class RolloutProperties {
             } else if (event.reason() == EventReason.ROLLOUT_FAILED
                     || event.reason() == EventReason.ROLLBACK_FAILED) {
                 noLostHostIsBlamed(event.message());
+            } else if (event.reason() == EventReason.MASTERNODE_LOST) {
+                noRestartIsCalledALoss(event.message(), before);
             }
         }
 
@@ -144,9 +162,13 @@ final class RolloutProperties {
         }
     }
 
+    /** A masternode that is still joining serves nobody, so it restarts at once. */
     private void aRestartIsCheckedFirst(Action.Assign assign) {
+        ScalingStatus scaling = scenario.status().scaling();
+        boolean isJoining = scaling != null && scaling.masternode().equals(assign.masternode());
         if (scenario.rollout().strategy() != RolloutStrategy.ALL_AT_ONCE
-                && isWanted(assign.masternode())) {
+                && isWanted(assign.masternode())
+                && !isJoining) {
             assertThat(checkedRequest)
                     .as("the request that was checked before %s", assign)
                     .isEqualTo(network.restartRequest());
@@ -159,6 +181,13 @@ final class RolloutProperties {
                 assertThat(failure).doesNotContain("version: " + name + " ");
             }
         }
+    }
+
+    private static void noRestartIsCalledALoss(String message, Map<String, Before> before) {
+        assertThat(message.substring(0, message.indexOf(" is gone")).split("[ ,]+"))
+                .filteredOn(before::containsKey)
+                .as("masternodes that are called lost")
+                .allMatch(name -> Objects.requireNonNull(before.get(name)).wasDisturbed());
     }
 
     private void noWaveIsDown() {
