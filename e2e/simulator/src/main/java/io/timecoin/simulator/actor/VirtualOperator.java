@@ -188,6 +188,8 @@ public final class VirtualOperator {
             case Action.Register _ -> submitOnce(action, paying -> paying.register(pod.node()));
             case Action.Deregister _ -> submitOnce(action, paying -> paying.leave(pod.node()));
             case Action.Remove _ -> pod.remove();
+            case Action.Recreate _ ->
+                    throw new Violation("no masternode was deleted, but: " + action);
             case Action.Terminate _ ->
                     throw new Violation("the spec does not hibernate, but: " + action);
         }

@@ -2,11 +2,15 @@ package io.timecoin.operator.controller;
 
 import io.timecoin.api.NodeAccess;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.util.Optional;
 
 /** Executes the actions that the rollout core decided on. */
@@ -16,12 +20,16 @@ record ActionExecutor(
         Applier applier,
         StatefulSetManager sets,
         Registrations registrations,
+        EventRecorder events,
         OperatorContext operator) {
 
-    void act(Action action) throws IncidentException {
+    /** @param decided the stored status of the action's decision */
+    void act(Action action, TimeNetworkStatus decided) throws IncidentException {
         switch (action) {
             case Action.Assign(String masternode, String revision, boolean atOnce) ->
                     sets.assign(masternode, revision, atOnce, operator.clock().instant());
+            case Action.Recreate(String masternode, String revision) ->
+                    recreate(masternode, revision, decided);
             case Action.DeleteStuck(String masternode, String instance) ->
                     applier.podDeletion().delete(cluster.names().pod(masternode), instance);
             case Action.Terminate(String masternode) -> sets.terminate(masternode);
@@ -37,13 +45,25 @@ record ActionExecutor(
     /** Whether an action changes a StatefulSet or Pod, which leaves the informer caches briefly stale. */
     static boolean changesWorkloads(Action action) {
         return switch (action) {
-            case Action.Assign _, Action.DeleteStuck _, Action.Remove _ -> true;
+            case Action.Assign _, Action.Recreate _, Action.DeleteStuck _, Action.Remove _ -> true;
             case Action.Terminate _,
                     Action.FinalizeUpgrade _,
                     Action.Register _,
                     Action.Deregister _ ->
                     false;
         };
+    }
+
+    private void recreate(String masternode, String revision, TimeNetworkStatus decided)
+            throws IncidentException {
+        if (sets.recreate(masternode, revision, decided)) {
+            String message =
+                    "StatefulSet %s was deleted, and is created again on revision %s"
+                            .formatted(cluster.names().statefulSet(masternode), revision);
+            events.emit(
+                    new RolloutEvent(EventReason.MASTERNODE_RECREATED, message),
+                    operator.clock().instant());
+        }
     }
 
     private Optional<NodeAccess> firstReady() {

@@ -245,9 +245,15 @@ final class Reconciliation {
         StatefulSetManager sets = statefulSets(members);
         ActionExecutor executor =
                 new ActionExecutor(
-                        network, cluster, applier, sets, registrations(members), operator);
+                        network,
+                        cluster,
+                        applier,
+                        sets,
+                        registrations(members),
+                        publisher.events(),
+                        operator);
         for (Action action : decision.actions()) {
-            executor.act(action);
+            executor.act(action, decision.status());
         }
         if (decision.actions().stream().noneMatch(ActionExecutor::changesWorkloads)) {
             sets.repair(decision.status());

@@ -15,6 +15,7 @@ import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.controller.storage.VolumeClaims;
+import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
@@ -53,7 +54,7 @@ record StatefulSetManager(
         if (desired.isPresent()) {
             new RpcSecrets(network, cluster, applier).requireCertificate();
             for (MasternodeIdentity first : firstOfEachPool()) {
-                applier.dryRun(statefulSet(inputs(first, desired.get(), false)));
+                applier.dryRun(statefulSet(inputs(first, live(first), desired.get(), false)));
             }
             revisions.store(desired.get());
         }
@@ -65,7 +66,7 @@ record StatefulSetManager(
         List<StatefulSet> sets = new ArrayList<>();
         for (MasternodeIdentity masternode : members.masternodes()) {
             requirePool(desired, masternode);
-            sets.add(statefulSet(inputs(masternode, desired, false)));
+            sets.add(statefulSet(inputs(masternode, live(masternode), desired, false)));
         }
         return sets;
     }
@@ -85,7 +86,7 @@ record StatefulSetManager(
     void assign(String masternode, String revision, boolean atOnce, Instant now)
             throws IncidentException {
         RevisionContent content = revisions.require(revision);
-        for (MasternodeIdentity known : members.masternodes()) {
+        for (MasternodeIdentity known : members.all()) {
             if (known.name().equals(masternode)) {
                 requirePool(content, known);
                 apply(known, content, false);
@@ -94,6 +95,33 @@ record StatefulSetManager(
                         .ifPresent(atOnce ? this::terminate : this::replace);
             }
         }
+    }
+
+    /**
+     * Creates a deleted StatefulSet again. One that has only lost its labels, or is not cached yet, is repaired instead.
+     *
+     * @param decided the status that says which masternodes are hibernated
+     * @return whether it was missing
+     */
+    boolean recreate(String name, String revision, TimeNetworkStatus decided)
+            throws IncidentException {
+        MasternodeIdentity masternode =
+                members.all().stream()
+                        .filter(known -> known.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+        Optional<StatefulSet> live =
+                applier.read(StatefulSet.class, cluster.names().statefulSet(name));
+        RevisionContent content =
+                revisions.require(
+                        live.flatMap(set -> Labels.find(set, Labels.REVISION)).orElse(revision));
+        requirePool(content, masternode);
+        Inputs inputs = inputs(masternode, live, content, isScaledDown(decided, name));
+        applier.apply(inputs, () -> statefulSet(inputs), live);
+        if (live.isEmpty()) {
+            new VolumeLoss(network, cluster, applier).markRecreated(statefulSet(inputs));
+        }
+        return live.isEmpty();
     }
 
     private static void requirePool(RevisionContent revision, MasternodeIdentity masternode)
@@ -201,18 +229,21 @@ record StatefulSetManager(
     private void apply(
             MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
-        Inputs inputs = inputs(masternode, revision, isHibernated);
+        Inputs inputs = inputs(masternode, live(masternode), revision, isHibernated);
         applier.apply(inputs, () -> statefulSet(inputs), live(masternode));
     }
 
     private Inputs inputs(
-            MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
+            MasternodeIdentity masternode,
+            Optional<StatefulSet> live,
+            RevisionContent revision,
+            boolean isHibernated)
             throws IncidentException {
         return new Inputs(
                 network.getMetadata().getUid(),
                 masternode,
                 revision,
-                claims.of(masternode, live(masternode)),
+                claims.of(masternode, live),
                 members.chain(),
                 isHibernated);
     }

@@ -1,10 +1,12 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Step;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,9 +35,23 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Step 
         Scaling.Progress scaling = Scaling.next(context);
         HibernatedNodes hibernated = HibernationPlanner.plan(context);
         Step step =
-                rollout.followedBy(scaling.step())
+                rollout.act(recreations(rollout))
+                        .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
                         .followedBy(Step.of(context, RolloutState::recordKnownRules));
         return new Duties(scaling.status(), hibernated, step);
+    }
+
+    /** A wave that assigns a deleted masternode a revision creates it anyway. */
+    private static List<Action.Recreate> recreations(Step rollout) {
+        List<String> assigned =
+                rollout.actions().stream()
+                        .filter(Action.Assign.class::isInstance)
+                        .map(Action::masternode)
+                        .toList();
+        return rollout.context().toRecreate().stream()
+                .filter(one -> !assigned.contains(one.name()))
+                .map(one -> new Action.Recreate(one.name(), one.assigned().orElseThrow()))
+                .toList();
     }
 }

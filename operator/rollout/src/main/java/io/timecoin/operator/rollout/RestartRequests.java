@@ -15,9 +15,15 @@ import java.util.Optional;
 final class RestartRequests {
     private RestartRequests() {}
 
-    /** Records the current request in a rollout that an earlier operator began, so that only later ones count as new. */
+    /**
+     * Records the current requests where they differ without a new one: an earlier operator began the rollout, or a
+     * StatefulSet was deleted with its request after the rollout had ended.
+     */
     static Step adopt(ReconcileContext context) {
-        return context.rollout().filter(last -> last.restartRequest() == null).isPresent()
+        boolean wasDeleted = context.active().isEmpty() && !context.toRecreate().isEmpty();
+        return context.rollout()
+                        .filter(last -> last.restartRequest() == null || wasDeleted)
+                        .isPresent()
                 ? Step.of(context, RolloutState::coverRestartRequest)
                 : Step.of(context);
     }

@@ -20,6 +20,8 @@ import java.util.Optional;
  * deleted one, so each StatefulSet and its claim are marked with a shared id.
  */
 public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier applier) {
+    /** The mark of a recreated StatefulSet whose claim is gone too. No claim has it. */
+    private static final String NO_VOLUME = "lost";
 
     /**
      * Marks a new or replaced volume once its masternode is ready: until then the claim may be left over from a deleted network.
@@ -39,6 +41,14 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                         });
             }
         }
+    }
+
+    /** Gives a recreated StatefulSet the mark of its claim, so that a volume that went with it is still reported. */
+    public void markRecreated(StatefulSet set) {
+        claim(set)
+                .map(VolumeLoss::mark)
+                .orElse(Optional.of(NO_VOLUME))
+                .ifPresent(id -> applier.annotateUnconditionally(set, Labels.VOLUME, id));
     }
 
     /** The condition, while a volume is lost. */

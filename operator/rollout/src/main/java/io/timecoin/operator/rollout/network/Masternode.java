@@ -2,8 +2,10 @@ package io.timecoin.operator.rollout.network;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.status.NodeStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Holds the observed state of one masternode.
@@ -81,6 +83,25 @@ public record Masternode(
                 equivalentRevisions,
                 restart,
                 true);
+    }
+
+    /** Returns a copy that is assigned this revision, to which the others are equivalent. */
+    public Masternode withAssigned(String revision, List<String> equivalent) {
+        Set<String> alike = new TreeSet<>(equivalent);
+        alike.add(revision);
+        return new Masternode(
+                name,
+                pool,
+                tier,
+                Optional.of(revision),
+                instance,
+                container,
+                ready,
+                zone,
+                health,
+                alike,
+                restart,
+                hibernated);
     }
 
     /** Creates a masternode with no equivalent revisions and no requested restart. */

@@ -51,6 +51,16 @@ public record Observation(
                 workloads);
     }
 
+    /** Returns a copy with these in place of the masternodes of the same names. */
+    public Observation with(Map<String, Masternode> byName) {
+        return new Observation(
+                masternodes.stream().map(one -> byName.getOrDefault(one.name(), one)).toList(),
+                registrations,
+                at,
+                preflight,
+                workloads);
+    }
+
     /** Creates an observation for a platform that cannot scale. */
     public Observation(List<Masternode> masternodes, Instant at) {
         this(masternodes, RegistrationState.NONE, at);

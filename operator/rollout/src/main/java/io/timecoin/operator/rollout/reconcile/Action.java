@@ -16,6 +16,12 @@ public sealed interface Action {
     record Assign(String masternode, String revision, boolean atOnce) implements Action {}
 
     /**
+     * Creates a masternode that somebody has deleted again, on the revision that it ran. It restarts no instance that is left,
+     * starts none that is hibernated, and changes nothing if the masternode exists after all.
+     */
+    record Recreate(String masternode, String revision) implements Action {}
+
+    /**
      * Deletes this instance, without force and only if it is still the current one. It is not ready, runs an old
      * revision and blocks its own replacement.
      */

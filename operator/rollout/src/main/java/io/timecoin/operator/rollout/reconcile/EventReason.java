@@ -14,6 +14,8 @@ public enum EventReason {
     WAVE_PASSED("WavePassed", false),
     /** The Pod or host of a masternode that the rollout has not touched is gone. */
     MASTERNODE_LOST("MasternodeLost", true),
+    /** Somebody deleted the StatefulSet of a masternode, and it was created again. */
+    MASTERNODE_RECREATED("MasternodeRecreated", true),
     /** The canaries have passed, and the rollout holds. */
     ROLLOUT_HELD("RolloutHeld", false),
     /** The rollout continues after its hold. */

@@ -111,6 +111,14 @@ public final class ReconcileContext {
         return dropped.stream().anyMatch(one -> one.name().equals(masternode.name()));
     }
 
+    /** Returns the deleted masternodes that must exist again. One that is being removed need not, unless the quorum does. */
+    public List<Masternode> toRecreate() {
+        return network()
+                .masternodes(one ->
+                        input.deleted().contains(one.name())
+                                && (!isDropped(one) || network().lacksQuorum()));
+    }
+
     /** Whether {@code rollout.paused} applies. It does not to the rollback after an abort. */
     public boolean isPaused() {
         return input.spec().rollout().paused() && !isAborting();

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
  * @param desired the revision that the spec asks for
  * @param network the masternodes that rollouts cover, and their view of the chain
  * @param roster all masternodes, including those that join or leave
+ * @param deleted the names of the {@link DeletedMasternodes}
  * @param previous the stored status
  * @param hibernation the hibernation step; empty unless the network is hibernating, hibernated or resuming
  * @param preflight by pool, the checks that have ended; empty on a platform that runs none
@@ -48,6 +50,7 @@ public record ReconcileInput(
         Revision desired,
         Network network,
         Roster roster,
+        Set<String> deleted,
         RegistrationState registrations,
         ChainTracker chain,
         TimeNetworkStatus previous,
@@ -64,7 +67,8 @@ public record ReconcileInput(
         TimeNetworkSpec spec = resource.getSpec();
         List<String> asleep =
                 previous.hibernated().stream().filter(spec.hibernate()::contains).toList();
-        Observation observed = seen.withHibernated(asleep);
+        Map<String, Masternode> deleted = new DeletedMasternodes(spec, seen, previous).find();
+        Observation observed = seen.with(deleted).withHibernated(asleep);
         Optional<ChainStatus> known = Optional.ofNullable(previous.chain());
         Roster sorted = Roster.of(spec, observed, previous, now);
         Roster roster =
@@ -91,6 +95,7 @@ public record ReconcileInput(
                 Revision.of(spec),
                 network,
                 roster,
+                deleted.keySet(),
                 observed.registrations(),
                 hibernation.isPresent() ? chain.whileHibernated() : chain,
                 previous,
@@ -158,6 +163,7 @@ public record ReconcileInput(
                 desired,
                 network,
                 roster.after(changed),
+                deleted,
                 registrations,
                 chain,
                 previous,

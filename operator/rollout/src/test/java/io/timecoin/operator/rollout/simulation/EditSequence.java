@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
@@ -18,6 +19,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
@@ -108,7 +110,7 @@ final class EditSequence {
                         : new PreflightResult.Passed());
     }
 
-    /** @param withClusterEvents whether other tools also restart masternodes, prune ConfigMaps and scan ports */
+    /** @param withClusterEvents whether other tools also restart or delete masternodes, prune ConfigMaps and scan ports */
     void run(boolean withClusterEvents) {
         network.nodes().forEach(node -> node.isPod = withClusterEvents);
         try {
@@ -186,7 +188,37 @@ final class EditSequence {
                 note("a port scanner");
                 network.nodes().forEach(node -> node.isScanned = true);
             }
+            case 5 -> deleteAStatefulSet();
             default -> {}
+        }
+    }
+
+    /** Its Pod goes too if the quorum can tolerate that. */
+    private void deleteAStatefulSet() {
+        pass(Duration.ZERO);
+        List<MemberStatus> members = scenario.status().members();
+        FakeNode node = network.node(members.get(cluster.nextInt(members.size())).pod());
+        if (node.assigned.isEmpty()) {
+            return;
+        }
+        boolean orphansPod = network.live() <= network.quorum().votes() || cluster.nextBoolean();
+        Optional<FakeRevisions.Template> ran = scenario.revisions.assignedTo(node);
+        String stored =
+                members.stream()
+                        .filter(member -> member.pod().equals(node.name))
+                        .map(MemberStatus::revision)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(node.assigned);
+        note("deletion of " + node.name + (orphansPod ? " without its Pod" : ""));
+        network.delete(node.name, orphansPod);
+        List<Action> actions = properties.reconcile();
+        if (properties.isWanted(node.name)
+                && actions.stream().noneMatch(Action.Assign.class::isInstance)) {
+            assertThat(scenario.revisions.assignedTo(node))
+                    .as("the template of the recreated %s", node.name)
+                    .isPresent()
+                    .isIn(ran, scenario.revisions.of(stored, node.pool));
         }
     }
 

@@ -223,13 +223,35 @@ public final class FakeNetwork {
         begin(node(name));
     }
 
+    /** Deletes a masternode's StatefulSet, and its Pod too unless that is orphaned. */
+    void delete(String name, boolean orphansPod) {
+        FakeNode node = node(name);
+        node.assigned = "";
+        node.restartWanted = false;
+        node.restartRequests = 0;
+        node.waitsToStop = false;
+        node.stopped |= !orphansPod;
+        node.wasDisturbed = true;
+    }
+
+    /** Creates a deleted StatefulSet again. It adopts a Pod of its revision, and replaces any other. */
+    void recreate(String name, String revision, boolean isHibernated) {
+        FakeNode node = node(name);
+        node.assigned = revision;
+        node.hibernated = isHibernated;
+        if (!isHibernated && (node.stopped || !node.running.equals(revision))) {
+            node.restarts = 0;
+            begin(node);
+        }
+    }
+
     /** Stops the hibernated masternodes and resumes the others unchanged, as a platform does. */
     void hibernate(Predicate<String> isHibernated) {
         for (FakeNode node : nodes.values()) {
             if (isHibernated.test(node.name)) {
                 node.hibernated |= !node.stopped;
                 node.stopped = true;
-            } else if (node.hibernated) {
+            } else if (node.hibernated && !node.assigned.isEmpty()) {
                 node.hibernated = false;
                 begin(node);
             }

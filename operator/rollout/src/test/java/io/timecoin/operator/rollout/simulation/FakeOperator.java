@@ -148,6 +148,11 @@ public final class FakeOperator {
                     }
                     network.assign(owner + name, revision, atOnce);
                 }
+                case Action.Recreate(String name, String revision) ->
+                        network.recreate(
+                                owner + name,
+                                revision,
+                                Hibernation.isHibernated(decision.status(), name));
                 case Action.Register(String name) -> {
                     checkIntent(read, name);
                     network.change(owner + name, true);

@@ -95,8 +95,8 @@ final class RolloutProperties {
         return restarts;
     }
 
-    /** Reconciles once, and checks the result. */
-    void reconcile() {
+    /** Reconciles once, checks the result, and returns the actions. */
+    List<Action> reconcile() {
         Map<String, Before> before = new HashMap<>();
         for (FakeNode node : network.nodes()) {
             before.put(
@@ -141,6 +141,7 @@ final class RolloutProperties {
             aRollbackEndsOnTheStableRevision();
         }
         assertThat(scenario.operator.violations()).isEmpty();
+        return actions;
     }
 
     private void restartsOnlyForItsOwnTemplate(Action.Assign assign, Before before) {

@@ -201,6 +201,7 @@ class ScalingTest {
             case Action.Deregister(String name) -> Stream.of("Deregister " + name);
             case Action.Remove(String name) -> Stream.of("Remove " + name);
             case Action.Assign _,
+                    Action.Recreate _,
                     Action.DeleteStuck _,
                     Action.FinalizeUpgrade _,
                     Action.Terminate _ ->

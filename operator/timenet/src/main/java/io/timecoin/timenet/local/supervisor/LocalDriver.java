@@ -222,6 +222,7 @@ public final class LocalDriver implements AutoCloseable {
                 }
                 assign(node, revision);
             }
+            case Action.Recreate(_, String revision) -> assign(node, revision);
             case Action.DeleteStuck stuck -> deleteStuck(node, stuck.instance());
             case Action.Terminate _ -> NodeProcesses.skipShutdownWait(node);
             case Action.FinalizeUpgrade _ ->
