@@ -45,9 +45,10 @@ rules:
     resources: [secrets]
     verbs: [get, list, watch, create, patch]
   # patch expands volumes and applies storage.reclaim. create is for volumes that are restored before their Pods start.
+  # delete is for a scale-down under reclaim: Delete; OpenShift also requires it to change a claim's owner.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   # The StatefulSets use OnDelete: the operator deletes a Pod when the quorum can tolerate its restart. patch applies
   # spec.inheritedMetadata, makes the kubelet mount new endorsements at once, and stops the Pod of a Job
   # that an injected sidecar keeps running.

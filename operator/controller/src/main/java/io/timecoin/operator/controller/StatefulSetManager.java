@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -86,15 +87,12 @@ record StatefulSetManager(
     void assign(String masternode, String revision, boolean atOnce, Instant now)
             throws IncidentException {
         RevisionContent content = revisions.require(revision);
-        for (MasternodeIdentity known : members.all()) {
-            if (known.name().equals(masternode)) {
-                requirePool(content, known);
-                apply(known, content, false);
-                cluster.pod(masternode)
-                        .filter(pod -> !hasRevision(pod, content) || needsRestart(known, pod, now))
-                        .ifPresent(atOnce ? this::terminate : this::replace);
-            }
-        }
+        MasternodeIdentity known = identity(masternode);
+        requirePool(content, known);
+        apply(known, content, false);
+        cluster.pod(masternode)
+                .filter(pod -> !hasRevision(pod, content) || needsRestart(known, pod, now))
+                .ifPresent(atOnce ? this::terminate : this::replace);
     }
 
     /**
@@ -105,11 +103,7 @@ record StatefulSetManager(
      */
     boolean recreate(String name, String revision, TimeNetworkStatus decided)
             throws IncidentException {
-        MasternodeIdentity masternode =
-                members.all().stream()
-                        .filter(known -> known.name().equals(name))
-                        .findFirst()
-                        .orElseThrow();
+        MasternodeIdentity masternode = identity(name);
         Optional<StatefulSet> live =
                 applier.read(StatefulSet.class, cluster.names().statefulSet(name));
         RevisionContent content =
@@ -142,9 +136,23 @@ record StatefulSetManager(
         cluster.pod(masternode).ifPresent(this::terminate);
     }
 
-    /** Deletes a masternode's StatefulSet. Its volume follows the pool's reclaim policy; its key is kept. */
-    void remove(String masternode) {
+    /**
+     * Deletes a masternode's StatefulSet, and its volume unless that is retained. Its key is kept. The claim goes first,
+     * because nothing calls this again once the StatefulSet is gone; it lasts until the Pod has stopped.
+     */
+    void remove(String masternode) throws IncidentException {
+        Optional<PersistentVolumeClaim> claim = claims.toDelete(identity(masternode));
+        if (claim.isPresent()) {
+            applier.deleteOrReport(claim.get());
+        }
         cluster.statefulSet(masternode).ifPresent(applier::delete);
+    }
+
+    private MasternodeIdentity identity(String masternode) {
+        return members.all().stream()
+                .filter(known -> known.name().equals(masternode))
+                .findFirst()
+                .orElseThrow();
     }
 
     /**

@@ -40,7 +40,7 @@ class InstallTest {
                                         rule("secrets", "get list watch create patch"),
                                         rule(
                                                 "persistentvolumeclaims",
-                                                "get list watch create patch"),
+                                                "get list watch create patch delete"),
                                         rule("pods", "get list watch patch delete"),
                                         rule("jobs", "get create delete"),
                                         rule("cronjobs", "get create patch delete"),

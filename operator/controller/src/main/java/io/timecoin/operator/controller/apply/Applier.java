@@ -274,6 +274,15 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         client.resource(object).delete();
     }
 
+    /** Deletes an object, and raises an incident if that is refused. */
+    public void deleteOrReport(HasMetadata object) throws IncidentException {
+        try {
+            delete(object);
+        } catch (KubernetesClientException e) {
+            throw toIncident(object, e);
+        }
+    }
+
     /**
      * Deletes the network's object of this kind and name, if it exists and the cluster supports the kind. The kind is
      * not watched, so the API server is queried once per generation.

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param storageClassName null for the cluster's default
  * @param accessMode as in a PersistentVolumeClaim
- * @param reclaim whether the volume is retained when its network is deleted
+ * @param reclaim whether the volume is retained when its StatefulSet is deleted
  */
 public record VolumeClaim(
         String size, @Nullable String storageClassName, String accessMode, ReclaimPolicy reclaim) {
@@ -23,12 +22,8 @@ public record VolumeClaim(
     /** One host at a time may use the volume. */
     public static final String READ_WRITE_ONCE = "ReadWriteOnce";
 
-    /**
-     * Reads the claim template of a live StatefulSet, which is immutable.
-     *
-     * @param reclaim the pool's current policy; empty for a removed pool, whose last policy then applies
-     */
-    public static VolumeClaim of(StatefulSet live, Optional<ReclaimPolicy> reclaim) {
+    /** Reads the claim template of a live StatefulSet, which is immutable. */
+    public static VolumeClaim of(StatefulSet live, ReclaimPolicy reclaim) {
         PersistentVolumeClaimSpec claim =
                 live.getSpec().getVolumeClaimTemplates().getFirst().getSpec();
         return new VolumeClaim(
@@ -38,6 +33,6 @@ public record VolumeClaim(
                         .toString(),
                 claim.getStorageClassName(),
                 claim.getAccessModes().getFirst(),
-                reclaim.orElseGet(() -> MasternodeStatefulSet.reclaim(live)));
+                reclaim);
     }
 }

@@ -2,7 +2,6 @@ package io.timecoin.operator.controller.storage;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -18,7 +17,6 @@ import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.FundingSecret;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.resources.Ownership;
-import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.rollout.status.ConditionReason;
@@ -46,6 +44,7 @@ public final class Retention {
     private final boolean isSpecComplete;
     private final ClusterView cluster;
     private final KubernetesClient client;
+    private final VolumePolicy policy;
     private final List<String> refused = new ArrayList<>();
 
     public Retention(NetworkReading reading, ClusterView cluster, KubernetesClient client) {
@@ -53,6 +52,7 @@ public final class Retention {
         this.isSpecComplete = reading.unreadable().isEmpty();
         this.cluster = cluster;
         this.client = client;
+        this.policy = new VolumePolicy(network, cluster);
     }
 
     /**
@@ -73,17 +73,20 @@ public final class Retention {
         return changed;
     }
 
-    /** Applies each volume's reclaim policy. A spec with an unreadable field can set Retain, but never Delete. */
+    /**
+     * Applies each volume's reclaim policy; see {@link VolumePolicy}. A StatefulSet lets go of a claim only after the
+     * network is seen to own it. A spec with an unreadable field can set Retain, but never Delete.
+     */
     public void applyToVolumes() {
-        for (StatefulSet set : cluster.all(StatefulSet.class)) {
-            if (set.hasOwnerReferenceFor(network) && !set.isMarkedForDeletion()) {
-                ReclaimPolicy wanted = wanted(set);
-                if (isSpecComplete || wanted == ReclaimPolicy.RETAIN) {
-                    setPolicy(set, wanted);
-                    claimWithoutPod(set).ifPresent(claim -> setOwner(claim, set, wanted));
-                }
-            }
-        }
+        cluster.all(PersistentVolumeClaim.class).stream()
+                .filter(claim -> !claim.isMarkedForDeletion())
+                .forEach(this::setOwner);
+        cluster.all(StatefulSet.class).stream()
+                .filter(this::isActive)
+                .filter(set ->
+                        policy.ofStatefulSet(pool(set), masternode(set), Optional.of(set))
+                                == ReclaimPolicy.RETAIN)
+                .forEach(this::releaseClaim);
     }
 
     /** The condition, if the API server refused a change. Masternodes run without it, so this blocks nothing. */
@@ -94,7 +97,7 @@ public final class Retention {
                         ConditionResult.no(
                                 ConditionType.VOLUMES_MATCH,
                                 ConditionReason.RECLAIM_REFUSED,
-                                "storage.reclaim is not in effect: %s; allow the change, or wake the masternodes, before you delete the network"
+                                "storage.reclaim is not in effect: %s; allow the change before you delete the network or a StatefulSet"
                                         .formatted(MessageText.abbreviate(refused))));
     }
 
@@ -111,49 +114,58 @@ public final class Retention {
                 .toList();
     }
 
-    /** A pool that was removed from the spec keeps its last policy. */
-    private ReclaimPolicy wanted(StatefulSet set) {
-        Optional<String> name = Labels.find(set, Labels.POOL);
-        return network.getSpec().masternodes().stream()
-                .filter(pool -> name.equals(Optional.of(pool.name())))
-                .findFirst()
-                .map(SharedChain.of(network)::reclaim)
-                .orElseGet(() -> MasternodeStatefulSet.reclaim(set));
-    }
-
-    private void setPolicy(StatefulSet set, ReclaimPolicy wanted) {
-        if (MasternodeStatefulSet.reclaim(set) != wanted) {
-            Map<String, String> policy =
-                    Map.of("whenDeleted", MasternodeStatefulSet.whenDeleted(wanted));
-            patch(set, Map.of("spec", Map.of("persistentVolumeClaimRetentionPolicy", policy)));
-        }
-    }
-
-    /** The StatefulSet controller updates the owner of a claim only while it has the claim's Pod. */
-    private Optional<PersistentVolumeClaim> claimWithoutPod(StatefulSet set) {
-        return Labels.find(set, Labels.MASTERNODE)
-                .filter(masternode ->
-                        cluster.pod(masternode).filter(pod -> !pod.isMarkedForDeletion()).isEmpty())
-                .flatMap(cluster::claim);
-    }
-
-    /** A claim that has another owner is not taken over, nor one whose Pod is about to be created. */
-    private void setOwner(PersistentVolumeClaim claim, StatefulSet set, ReclaimPolicy wanted) {
-        if (wanted == ReclaimPolicy.RETAIN && claim.hasOwnerReferenceFor(set)) {
-            release(claim, set);
-        } else if (wanted == ReclaimPolicy.DELETE
-                && set.getSpec().getReplicas() == 0
-                && claim.getMetadata().getOwnerReferences().isEmpty()) {
-            OwnerReference owner =
+    /** A claim that has another owner is not taken over, nor one that was retained when its masternode was scaled down. */
+    private void setOwner(PersistentVolumeClaim claim) {
+        ReclaimPolicy wanted = policy.of(pool(claim), masternode(claim));
+        if (wanted == ReclaimPolicy.RETAIN && claim.hasOwnerReferenceFor(network)) {
+            release(claim, network);
+        } else if (wanted == ReclaimPolicy.DELETE && isSpecComplete && isFreeToOwn(claim)) {
+            // Not as its controller: the StatefulSet may still be that.
+            patchOwners(
+                    claim,
                     new OwnerReferenceBuilder()
-                            .withApiVersion(set.getApiVersion())
-                            .withKind(set.getKind())
-                            .withName(set.getMetadata().getName())
-                            .withUid(set.getMetadata().getUid())
-                            .withController(true)
-                            .build();
-            patchOwners(claim, owner);
+                            .withApiVersion(network.getApiVersion())
+                            .withKind(network.getKind())
+                            .withName(network.getMetadata().getName())
+                            .withUid(network.getMetadata().getUid())
+                            .build());
         }
+    }
+
+    private boolean isFreeToOwn(PersistentVolumeClaim claim) {
+        String name = cluster.names().statefulSet(masternode(claim));
+        return cluster.statefulSet(masternode(claim)).filter(this::isActive).isPresent()
+                && claim.getMetadata().getOwnerReferences().stream()
+                        .allMatch(owner ->
+                                owner.getKind().equals("StatefulSet")
+                                        && owner.getName().equals(name));
+    }
+
+    private void releaseClaim(StatefulSet set) {
+        if (MasternodeStatefulSet.reclaim(set) != ReclaimPolicy.RETAIN) {
+            Map<String, String> retain =
+                    Map.of("whenDeleted", MasternodeStatefulSet.whenDeleted(ReclaimPolicy.RETAIN));
+            patch(set, Map.of("spec", Map.of("persistentVolumeClaimRetentionPolicy", retain)));
+        }
+        // The StatefulSet controller updates the owners of a claim only while it has the claim's
+        // Pod.
+        if (cluster.pod(masternode(set)).filter(pod -> !pod.isMarkedForDeletion()).isEmpty()) {
+            cluster.claim(masternode(set))
+                    .filter(claim -> claim.hasOwnerReferenceFor(set))
+                    .ifPresent(claim -> release(claim, set));
+        }
+    }
+
+    private boolean isActive(StatefulSet set) {
+        return set.hasOwnerReferenceFor(network) && !set.isMarkedForDeletion();
+    }
+
+    private static String pool(HasMetadata object) {
+        return Labels.find(object, Labels.POOL).orElse("");
+    }
+
+    private static String masternode(HasMetadata object) {
+        return Labels.find(object, Labels.MASTERNODE).orElse("");
     }
 
     private boolean release(HasMetadata object, HasMetadata owner) {

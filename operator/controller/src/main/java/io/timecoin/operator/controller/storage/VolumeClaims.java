@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.storage;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
@@ -9,7 +10,6 @@ import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.VolumeClaim;
-import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +24,9 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
      */
     public VolumeClaim of(MasternodeIdentity masternode, Optional<StatefulSet> live)
             throws IncidentException {
-        Optional<ReclaimPolicy> reclaim =
-                pool(masternode.pool()).map(SharedChain.of(network)::reclaim);
+        ReclaimPolicy reclaim =
+                new VolumePolicy(network, cluster)
+                        .ofStatefulSet(masternode.pool(), masternode.name(), live);
         if (live.isPresent()) {
             return VolumeClaim.of(live.get(), reclaim);
         }
@@ -37,7 +38,17 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
                 wanted.size(),
                 wanted.storageClassName(),
                 classes.accessMode(wanted.storageClassName()),
-                reclaim.orElseGet(() -> wanted.reclaimOn(network.getSpec().chain().network())));
+                reclaim);
+    }
+
+    /** Returns the claim that goes when this masternode is scaled down; empty if it is retained. */
+    public Optional<PersistentVolumeClaim> toDelete(MasternodeIdentity masternode) {
+        ReclaimPolicy policy =
+                new VolumePolicy(network, cluster).of(masternode.pool(), masternode.name());
+        return cluster.claim(masternode.name())
+                .filter(claim ->
+                        policy == ReclaimPolicy.DELETE && claim.hasOwnerReferenceFor(network))
+                .filter(claim -> !claim.isMarkedForDeletion());
     }
 
     /** Returns a pool's storage spec; empty for a removed pool. */

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.ScalingStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -76,7 +78,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     private Optional<String> loss(StatefulSet set) {
-        if (mark(set).isEmpty() || set.isMarkedForDeletion()) {
+        if (mark(set).isEmpty() || isBeingRemoved(set)) {
             return Optional.empty();
         }
         String name = "claim " + cluster.names().claim(masternode(set));
@@ -88,6 +90,17 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
             return Optional.of(name + " has lost its PersistentVolume");
         }
         return isReplaced(set) ? Optional.of(name + " was replaced") : Optional.empty();
+    }
+
+    /** A scale-down deletes the claim just before the StatefulSet. */
+    private boolean isBeingRemoved(StatefulSet set) {
+        return set.isMarkedForDeletion()
+                || Optional.ofNullable(network.getStatus())
+                        .map(TimeNetworkStatus::scaling)
+                        .filter(scaling ->
+                                scaling.step() == ScalingStep.REMOVING
+                                        && scaling.masternode().equals(masternode(set)))
+                        .isPresent();
     }
 
     /** The informer may show the mark of the StatefulSet before that of the claim, which is its UID. */

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,7 +63,7 @@ final class GarbageCollector {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Updates the claim's owner as the StatefulSet controller does when {@code whenDeleted} changes. */
+    /** Updates the claim's reference to its StatefulSet as that controller does when {@code whenDeleted} changes. */
     private void claimVolume(StatefulSet watched) {
         String name = "data-" + watched.getMetadata().getName() + "-0";
         if (watches.find(PersistentVolumeClaim.class, namespace, name)
@@ -74,13 +75,16 @@ final class GarbageCollector {
         PersistentVolumeClaim claim =
                 client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
         if (set != null && claim != null && isMisowned(claim, set)) {
-            claim.getMetadata().setOwnerReferences(ownersOfClaim(set));
+            List<OwnerReference> owners = new ArrayList<>(claim.getMetadata().getOwnerReferences());
+            owners.removeIf(owner -> owner.getKind().equals("StatefulSet"));
+            owners.addAll(ownersOfClaim(set));
+            claim.getMetadata().setOwnerReferences(owners);
             client.resource(claim).update();
         }
     }
 
     private static boolean isMisowned(PersistentVolumeClaim claim, StatefulSet set) {
-        return claim.getMetadata().getOwnerReferences().isEmpty() != ownersOfClaim(set).isEmpty();
+        return claim.hasOwnerReferenceFor(set) == ownersOfClaim(set).isEmpty();
     }
 
     /** The StatefulSet if {@code whenDeleted} is {@code Delete}, otherwise no owner. */

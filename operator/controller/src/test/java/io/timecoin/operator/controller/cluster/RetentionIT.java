@@ -1,9 +1,11 @@
 package io.timecoin.operator.controller.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,12 +16,14 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A change of {@code storage.reclaim} reaches volumes that have no Pod. Kubernetes leaves those alone, so the scripted controllers are
- * stopped.
+ * Who owns the volumes, also those that have no Pod. Kubernetes leaves those alone, so the scripted controllers are stopped.
  */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class RetentionIT {
     @Test
     void reclaimTakesEffectWhileHibernatedPausedOrBlocked(ApiServer.Running server) {
@@ -30,8 +34,7 @@ class RetentionIT {
             cluster.stopControllers();
 
             change(cluster, "Retain", "hibernate: [gold-0]");
-            assertThat(unowned(cluster, PersistentVolumeClaim.class))
-                    .containsExactly("data-testnet-gold-0-0");
+            assertThat(unowned(cluster, PersistentVolumeClaim.class)).hasSize(4);
 
             change(cluster, "Delete", "hibernated: true");
             cluster.awaitTrue("scaled to zero", () -> isScaledToZero(cluster));
@@ -50,6 +53,93 @@ class RetentionIT {
             change(cluster, "Retain", "hibernated: true");
             assertEverythingIsRetained(cluster);
         }
+    }
+
+    /** While the operator may not change them, the claims belong to their StatefulSets, as under operator 1.4.0. */
+    @Test
+    void claimsPassToTheNetworkOnceThatIsAllowedAndAlwaysHaveAnOwner(ApiServer.Running server) {
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            refuseOwner(server, cluster);
+            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+            cluster.await("running", TestCluster::isComplete);
+            change(cluster, "Delete", "hibernate: [gold-0]");
+            cluster.awaitTrue("one hibernated", () -> cluster.all(Pod.class).size() == 3);
+            List<String> pods = cluster.podIds();
+
+            assertThat(cluster.awaitCondition("VolumesMatch", "ReclaimRefused").getMessage())
+                    .contains("PersistentVolumeClaim data-testnet-", "cannot set that owner");
+            assertThat(cluster.ownersOf(PersistentVolumeClaim.class)).containsOnly("StatefulSet");
+            assertThat(policies(cluster)).containsOnly("Delete");
+
+            cluster.stopControllers();
+            server.kubectl(
+                    "delete",
+                    "validatingadmissionpolicy,validatingadmissionpolicybinding",
+                    cluster.namespace());
+            cluster.awaitTrue(
+                    "owned by the network alone",
+                    () -> {
+                        boolean hasLetGo = !policies(cluster).contains("Delete");
+                        List<PersistentVolumeClaim> claims =
+                                cluster.all(PersistentVolumeClaim.class);
+                        assertThat(unowned(cluster, PersistentVolumeClaim.class)).isEmpty();
+                        return hasLetGo
+                                && claims.stream()
+                                                .filter(claim ->
+                                                        claim.getMetadata()
+                                                                        .getOwnerReferences()
+                                                                        .size()
+                                                                == 1)
+                                                .count()
+                                        == 1;
+                    });
+
+            TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
+            assertThat(cluster.all(PersistentVolumeClaim.class))
+                    .allMatch(claim -> claim.hasOwnerReferenceFor(network));
+            assertThat(cluster.podIds()).isEqualTo(pods);
+            cluster.awaitCondition("VolumesMatch", "AsExpected");
+        }
+    }
+
+    /** Refuses a network as the owner of a claim, as OpenShift does without the permission to delete claims. */
+    private static void refuseOwner(ApiServer.Running server, TestCluster cluster) {
+        server.apply(
+                """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: %1$s}
+                spec:
+                  matchConstraints:
+                    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}
+                    resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [persistentvolumeclaims]}]
+                  validations:
+                  - expression: "!has(object.metadata.ownerReferences) || object.metadata.ownerReferences.all(owner, owner.kind != 'TimeNetwork')"
+                    message: cannot set that owner
+                    reason: Forbidden
+                ---
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicyBinding
+                metadata: {name: %1$s}
+                spec: {policyName: %1$s, validationActions: [Deny]}
+                """
+                        .formatted(cluster.namespace()));
+        PersistentVolumeClaim trial = TestObjects.claim(cluster.namespace(), "trial");
+        trial.addOwnerReference(
+                new OwnerReference(
+                        "time-coin.io/v1alpha1", null, null, "TimeNetwork", "testnet", "1f1e"));
+        cluster.awaitTrue(
+                "with the policy in force",
+                () ->
+                        catchThrowable(() -> cluster.client.resource(trial).dryRun().create())
+                                != null);
+    }
+
+    private static List<String> policies(TestCluster cluster) {
+        return cluster.all(StatefulSet.class).stream()
+                .map(set ->
+                        set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted())
+                .toList();
     }
 
     /** Applies a paused spec with this policy for all pools, and waits as the manual says. */
@@ -77,20 +167,14 @@ class RetentionIT {
         assertThat(unowned(cluster, PersistentVolumeClaim.class)).hasSize(4);
         assertThat(unowned(cluster, ConfigMap.class)).containsExactly("testnet-genesis");
         assertThat(names(cluster.all(Secret.class))).isEqualTo(unowned(cluster, Secret.class));
-        assertThat(cluster.all(StatefulSet.class))
-                .extracting(set ->
-                        set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted())
-                .containsOnly("Retain");
+        assertThat(policies(cluster)).containsOnly("Retain");
     }
 
     private static void assertNothingIsRetained(TestCluster cluster) {
         assertThat(unowned(cluster, Secret.class)).isEmpty();
         assertThat(unowned(cluster, ConfigMap.class)).isEmpty();
-        for (StatefulSet set : cluster.all(StatefulSet.class)) {
-            String claim = "data-%s-0".formatted(set.getMetadata().getName());
-            assertThat(cluster.find(PersistentVolumeClaim.class, claim).orElseThrow())
-                    .matches(found -> found.hasOwnerReferenceFor(set), "owned by its StatefulSet");
-        }
+        assertThat(unowned(cluster, PersistentVolumeClaim.class)).isEmpty();
+        assertThat(cluster.ownersOf(PersistentVolumeClaim.class)).containsOnly("TimeNetwork");
     }
 
     private static List<String> unowned(TestCluster cluster, Class<? extends HasMetadata> kind) {

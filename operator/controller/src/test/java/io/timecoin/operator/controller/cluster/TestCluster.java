@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
@@ -30,12 +31,14 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A namespace with one network, its scripted nodes, and the operator. */
@@ -225,6 +228,9 @@ final class TestCluster implements AutoCloseable {
         apply(yaml, Behaviour.GOOD);
         await("Running", status -> isComplete(status));
         awaitTrue("with bound volumes", this::areVolumesBound);
+        awaitTrue(
+                "with volumes that no StatefulSet owns",
+                () -> !ownersOf(PersistentVolumeClaim.class).contains("StatefulSet"));
         awaitTrue("counted by its budget", this::isCounted);
         awaitTrue("checkpointed", () -> find(ConfigMap.class, "testnet-rollouts").isPresent());
     }
@@ -368,6 +374,14 @@ final class TestCluster implements AutoCloseable {
                                 .findFirst()
                                 .orElse("nobody: " + object.getMetadata().getName()))
                 .toList();
+    }
+
+    /** The kinds of all owners of these objects. */
+    Set<String> ownersOf(Class<? extends HasMetadata> kind) {
+        return all(kind).stream()
+                .flatMap(object -> object.getMetadata().getOwnerReferences().stream())
+                .map(OwnerReference::getKind)
+                .collect(Collectors.toSet());
     }
 
     List<String> eventReasons() {

@@ -1,0 +1,50 @@
+package io.timecoin.operator.controller.storage;
+
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
+import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
+import io.timecoin.operator.platform.SharedChain;
+import java.util.Optional;
+
+/**
+ * Derives who owns a masternode's claim. Under {@code reclaim: Delete} it is the network, so that deleting a StatefulSet
+ * deletes no data. Until then it is the StatefulSet, as with a new claim and with operators before 1.5.0, so that the
+ * volume goes with the network at every moment.
+ */
+record VolumePolicy(TimeNetwork network, ClusterView cluster) {
+    /** Returns the policy of a masternode's volume. A removed pool keeps its last one, which the owners show. */
+    ReclaimPolicy of(String pool, String masternode) {
+        boolean isOwned =
+                isOwnedByNetwork(masternode)
+                        || cluster.statefulSet(masternode)
+                                .map(MasternodeStatefulSet::reclaim)
+                                .filter(ReclaimPolicy.DELETE::equals)
+                                .isPresent();
+        return network.getSpec().masternodes().stream()
+                .filter(known -> known.name().equals(pool))
+                .findFirst()
+                .map(SharedChain.of(network)::reclaim)
+                .orElse(isOwned ? ReclaimPolicy.DELETE : ReclaimPolicy.RETAIN);
+    }
+
+    /**
+     * Returns {@code whenDeleted} for the masternode's StatefulSet. It never returns to Delete, so a stale cache can delay
+     * the handover but not undo it.
+     */
+    ReclaimPolicy ofStatefulSet(String pool, String masternode, Optional<StatefulSet> live) {
+        boolean ownsClaim =
+                live.map(set -> MasternodeStatefulSet.reclaim(set) == ReclaimPolicy.DELETE)
+                        .orElseGet(() -> cluster.claim(masternode).isEmpty());
+        return ownsClaim && !isOwnedByNetwork(masternode)
+                ? of(pool, masternode)
+                : ReclaimPolicy.RETAIN;
+    }
+
+    private boolean isOwnedByNetwork(String masternode) {
+        return cluster.claim(masternode)
+                .filter(claim -> claim.hasOwnerReferenceFor(network))
+                .isPresent();
+    }
+}
