@@ -28,6 +28,7 @@ import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.controller.storage.Retention;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeClaims;
+import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.JoinedChain;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
@@ -197,7 +198,8 @@ final class Reconciliation {
                 new Workloads(
                         Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
                         new MissingObjects(cluster, applier, revisions)
-                                .ofWave(status.stored(), members.masternodes()));
+                                .ofWave(status.stored(), members.masternodes()),
+                        new VolumeLoss(network, cluster, applier).lastCopies());
         return poll(members).withPreflight(checked).withWorkloads(workloads);
     }
 

@@ -162,6 +162,7 @@ record StatefulSetManager(
      * @param decided the status that says which masternodes are hibernated
      */
     void repair(TimeNetworkStatus decided) throws IncidentException {
+        boolean mayStop = new VolumeLoss(network, cluster, applier).lastCopies().isEmpty();
         for (MasternodeIdentity masternode : members.masternodes()) {
             Optional<StatefulSet> live = live(masternode);
             Optional<RevisionContent> stamped =
@@ -171,7 +172,7 @@ record StatefulSetManager(
             } else if (stamped.isPresent()) {
                 apply(masternode, stamped.get(), false);
                 cluster.pod(masternode.name())
-                        .filter(pod -> !hasRevision(pod, stamped.get()))
+                        .filter(pod -> mayStop && !hasRevision(pod, stamped.get()))
                         .filter(_ -> isStillAssigned(live.orElseThrow(), stamped.get()))
                         .ifPresent(this::replace);
             }

@@ -27,6 +27,7 @@ import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.NetworkPolicies;
 import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
+import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +66,16 @@ record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier appli
         Services.rpcOnly(network).ifPresent(desired::add);
         List<Service> external = Services.externalPeers(network, members.masternodes());
         desired.addAll(external);
-        desired.add(DisruptionBudget.of(network, minAvailable(members)));
-        rpcBudget(members).ifPresent(desired::add);
+        boolean mayEvict = new VolumeLoss(network, cluster, applier).lastCopies().isEmpty();
+        Stream.concat(
+                        Stream.of(DisruptionBudget.of(network, minAvailable(members))),
+                        rpcBudget(members).stream())
+                .map(budget ->
+                        mayEvict
+                                ? budget
+                                : DisruptionBudget.allowingNone(
+                                        budget, members.masternodes().size()))
+                .forEach(desired::add);
         NetworkPolicies.of(network).ifPresent(desired::add);
         for (HasMetadata object : desired) {
             applier.apply(object, cluster.find(object));

@@ -50,6 +50,9 @@ final class HibernationPlanner {
             boolean isNeeded = known.filter(one -> contributesToQuorum(network, one)).isPresent();
             if (known.isEmpty()) {
                 refused.put(name, "there is no such masternode");
+            } else if (known.get().instance().isPresent()
+                    && context.input().workloads().lastCopies().isPresent()) {
+                refused.put(name, "it has one of the last copies of the chain");
             } else if (isNeeded && context.active().isPresent()) {
                 refused.put(name, "a rollout is in progress");
             } else if (isNeeded && spare <= 0) {

@@ -8,18 +8,26 @@ import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.util.Optional;
 
 /**
- * Suspends a rollout under {@code rollout.paused}, during hibernation, and before its maintenance window opens. No
+ * Suspends a rollout under {@code rollout.paused}, during hibernation, while the masternodes have the last
+ * copies of the chain, and before its maintenance window opens. No
  * masternode is replaced, deadlines are suspended, and the status shows the plan.
  */
 final class PausedRollout {
+    static final String LASTING_COPY =
+            "a volume that keeps the chain, which the condition VolumesMatch explains";
+
     private PausedRollout() {}
 
     static Step holdIfPaused(ReconcileContext context) {
-        if (!context.isPaused()) {
+        boolean mustNotStop = context.input().workloads().lastCopies().isPresent();
+        if (!context.isPaused() && !mustNotStop) {
             return Step.of(context);
         }
-        return context.active().isEmpty() && !context.isRolloutDue()
-                ? RolloutEnd.settle(context)
+        if (context.active().isEmpty() && !context.isRolloutDue()) {
+            return RolloutEnd.settle(context);
+        }
+        return mustNotStop
+                ? hold(context, LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
                 : hold(context, "spec.rollout.paused to become false", false);
     }
 

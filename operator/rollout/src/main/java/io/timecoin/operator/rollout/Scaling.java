@@ -103,6 +103,9 @@ final class Scaling {
         if (!context.input().roster().isKnown() || context.stable().isEmpty()) {
             return Optional.of("a node to report the chain's state");
         }
+        if (context.input().workloads().lastCopies().isPresent()) {
+            return Optional.of(PausedRollout.LASTING_COPY);
+        }
         if (context.isPaused()) {
             return Optional.of("spec.rollout.paused to become false");
         }

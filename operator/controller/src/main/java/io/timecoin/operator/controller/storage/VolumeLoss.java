@@ -2,6 +2,7 @@ package io.timecoin.operator.controller.storage;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -15,6 +16,7 @@ import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,17 +29,19 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     /**
      * Marks a new or replaced volume once its masternode is ready: until then the claim may be left over from a deleted network.
-     * If the network's own chain has lost every
-     * volume, nothing is marked: its masternodes would be ready on a chain that restarted from the genesis.
+     * If the network's own chain has lost every copy, nothing is marked: its masternodes would be ready on a chain that restarted
+     * from the genesis.
      */
     public void markVolumes() {
-        boolean canResync = !hasLostChain();
-        for (StatefulSet set : cluster.all(StatefulSet.class)) {
+        boolean canResync = hasLastingCopy() || !onDeletedVolumes().isEmpty();
+        for (StatefulSet set : sets()) {
             boolean isNew = mark(set).isEmpty();
-            if (isReady(set) && (isNew || (canResync && isReplaced(set)))) {
+            if (claim(set).isEmpty()) {
+                relabelClaim(set);
+            } else if (isReady(set) && (isNew || (canResync && isReplaced(set)))) {
                 claim(set)
                         .ifPresent(claim -> {
-                            String id = mark(claim).orElse(claim.getMetadata().getUid());
+                            String id = idOf(claim);
                             applier.annotateUnconditionally(claim, Labels.VOLUME, id);
                             applier.annotateUnconditionally(set, Labels.VOLUME, id);
                         });
@@ -45,43 +49,87 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         }
     }
 
+    /** The informer misses a claim that has lost its labels, as by {@code kubectl replace}. */
+    private void relabelClaim(StatefulSet set) {
+        Map<String, String> labels =
+                set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getLabels();
+        applier.read(PersistentVolumeClaim.class, cluster.names().claim(masternode(set)))
+                .filter(claim -> Labels.find(claim, Labels.NETWORK).isEmpty())
+                .ifPresent(claim -> applier.patchMetadata(claim, Map.of("labels", labels)));
+    }
+
     /** Gives a recreated StatefulSet the mark of its claim, so that a volume that went with it is still reported. */
     public void markRecreated(StatefulSet set) {
-        claim(set)
-                .map(VolumeLoss::mark)
-                .orElse(Optional.of(NO_VOLUME))
-                .ifPresent(id -> applier.annotateUnconditionally(set, Labels.VOLUME, id));
+        applier.annotateUnconditionally(
+                set, Labels.VOLUME, claim(set).map(VolumeLoss::idOf).orElse(NO_VOLUME));
     }
 
     /** The condition, while a volume is lost. */
     public Optional<ConditionResult> find() {
-        List<String> lost =
-                cluster.all(StatefulSet.class).stream().flatMap(set -> loss(set).stream()).toList();
-        if (lost.isEmpty()) {
-            return Optional.empty();
-        }
-        String advice =
-                hasLostChain()
-                        ? "no masternode has the chain: restore a backup with spec.restore, or accept the loss by removing the annotation %s from the StatefulSets"
-                                .formatted(Labels.VOLUME)
-                        : "a masternode with an empty volume syncs the chain from its peers";
-        return Optional.of(
-                ConditionResult.no(
-                        ConditionType.VOLUMES_MATCH,
-                        ConditionReason.VOLUME_LOST,
-                        MessageText.abbreviate(lost) + "; " + advice));
+        List<String> lost = sets().stream().flatMap(set -> loss(set).stream()).toList();
+        return Optional.of(lost)
+                .filter(any -> !any.isEmpty())
+                .map(all ->
+                        lastCopies().orElseGet(() -> MessageText.abbreviate(all) + "; " + advice()))
+                .map(message ->
+                        ConditionResult.no(
+                                ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_LOST, message));
     }
 
-    private boolean hasLostChain() {
-        return network.getSpec().chain().join() == null
-                && cluster.all(StatefulSet.class).stream().allMatch(set -> loss(set).isPresent());
+    /** Says what to do while the chain exists only on deleted volumes. No Pod may be stopped meanwhile. */
+    public Optional<String> lastCopies() {
+        List<String> pods = onDeletedVolumes();
+        return pods.isEmpty() || hasLastingCopy()
+                ? Optional.empty()
+                : Optional.of(
+                        "the chain is only on deleted claims, whose data lasts until their Pods stop: %s. To save it, delete one Pod and wait until it has synced to a new volume, then replace the others one at a time; see docs/troubleshoot.md. Until then, rollouts, hibernation and evictions stop no Pod"
+                                .formatted(MessageText.abbreviate(pods)));
+    }
+
+    private String advice() {
+        if (!hasLastingCopy()) {
+            return "no masternode has the chain: restore a backup with spec.restore, or accept the loss by removing the annotation %s from the StatefulSets"
+                    .formatted(Labels.VOLUME);
+        }
+        return onDeletedVolumes().isEmpty()
+                ? "a masternode with an empty volume syncs the chain from its peers"
+                : "delete those Pods one at a time, and let each sync the chain from its peers";
+    }
+
+    /** Whether other owners have the chain, or a volume that has held it and is not being deleted. */
+    private boolean hasLastingCopy() {
+        return network.getSpec().chain().join() != null
+                || sets().stream().anyMatch(set -> mark(set).isPresent() && loss(set).isEmpty());
+    }
+
+    /** Names the Pods that still run on a deleted claim. */
+    private List<String> onDeletedVolumes() {
+        return sets().stream()
+                .filter(this::runsOnDeletedVolume)
+                .map(set -> cluster.names().pod(masternode(set)))
+                .toList();
+    }
+
+    private boolean runsOnDeletedVolume(StatefulSet set) {
+        return claim(set).filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()
+                && cluster.pod(masternode(set))
+                        .map(Pod::getStatus)
+                        .filter(status -> "Running".equals(status.getPhase()))
+                        .isPresent();
+    }
+
+    private List<StatefulSet> sets() {
+        return cluster.all(StatefulSet.class).stream().filter(set -> !isBeingRemoved(set)).toList();
     }
 
     private Optional<String> loss(StatefulSet set) {
-        if (mark(set).isEmpty() || isBeingRemoved(set)) {
+        String name = "claim " + cluster.names().claim(masternode(set));
+        if (runsOnDeletedVolume(set)) {
+            return Optional.of(name + " is deleted, and its data lasts until its Pod stops");
+        }
+        if (mark(set).isEmpty()) {
             return Optional.empty();
         }
-        String name = "claim " + cluster.names().claim(masternode(set));
         Optional<PersistentVolumeClaim> claim = claim(set);
         if (claim.isEmpty() || claim.get().isMarkedForDeletion()) {
             return Optional.of(name + " was deleted");
@@ -94,21 +142,21 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     /** A scale-down deletes the claim just before the StatefulSet. */
     private boolean isBeingRemoved(StatefulSet set) {
-        return set.isMarkedForDeletion()
-                || Optional.ofNullable(network.getStatus())
-                        .map(TimeNetworkStatus::scaling)
-                        .filter(scaling ->
-                                scaling.step() == ScalingStep.REMOVING
-                                        && scaling.masternode().equals(masternode(set)))
-                        .isPresent();
+        return Optional.ofNullable(network.getStatus())
+                .map(TimeNetworkStatus::scaling)
+                .filter(scaling ->
+                        scaling.step() == ScalingStep.REMOVING
+                                && scaling.masternode().equals(masternode(set)))
+                .isPresent();
+    }
+
+    private boolean isReplaced(StatefulSet set) {
+        return claim(set).filter(claim -> !mark(set).equals(Optional.of(idOf(claim)))).isPresent();
     }
 
     /** The informer may show the mark of the StatefulSet before that of the claim, which is its UID. */
-    private boolean isReplaced(StatefulSet set) {
-        return claim(set)
-                .map(claim -> mark(claim).orElse(claim.getMetadata().getUid()))
-                .filter(id -> !mark(set).equals(Optional.of(id)))
-                .isPresent();
+    private static String idOf(PersistentVolumeClaim claim) {
+        return mark(claim).orElse(claim.getMetadata().getUid());
     }
 
     private boolean isReady(StatefulSet set) {

@@ -134,8 +134,9 @@ final class StatefulSetController implements AutoCloseable {
             nodes.stop(name);
         } else if (pod == null) {
             nodes.stop(name);
-            claim(set);
-            create(set, name);
+            if (claim(set)) {
+                create(set, name);
+            }
         } else if (pod.getMetadata().getDeletionTimestamp() != null) {
             nodes.stop(name);
             client.resource(pod).withGracePeriod(0).delete();
@@ -150,12 +151,14 @@ final class StatefulSetController implements AutoCloseable {
         }
     }
 
-    /** Creates the template's claim, unless an earlier StatefulSet left one. */
-    private void claim(StatefulSet set) {
+    /** Creates the template's claim, unless an earlier StatefulSet left one. Returns false while that is being deleted. */
+    private boolean claim(StatefulSet set) {
         PersistentVolumeClaim template = set.getSpec().getVolumeClaimTemplates().getFirst();
         String claim = "data-" + set.getMetadata().getName() + "-0";
-        if (client.persistentVolumeClaims().inNamespace(namespace).withName(claim).get() != null) {
-            return;
+        PersistentVolumeClaim live =
+                client.persistentVolumeClaims().inNamespace(namespace).withName(claim).get();
+        if (live != null) {
+            return !live.isMarkedForDeletion();
         }
         client.resource(
                         new PersistentVolumeClaimBuilder(template)
@@ -167,6 +170,7 @@ final class StatefulSetController implements AutoCloseable {
                                 .endMetadata()
                                 .build())
                 .create();
+        return true;
     }
 
     private void create(StatefulSet set, String name) {

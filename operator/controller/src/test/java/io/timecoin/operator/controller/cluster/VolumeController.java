@@ -2,9 +2,12 @@ package io.timecoin.operator.controller.cluster;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-/** Simulates a provisioner: gives each claim its requested volume, and expands it on request. */
+/** Simulates a provisioner: gives each claim its requested volume, expands it on request, and lets a deleted one go after its Pod. */
 final class VolumeController {
     private final KubernetesClient client;
     private final Watches watches;
@@ -21,6 +24,18 @@ final class VolumeController {
         watches.all(PersistentVolumeClaim.class, namespace).stream()
                 .filter(claim -> !isServed(claim))
                 .forEach(this::serve);
+        watches.all(PersistentVolumeClaim.class, namespace).stream()
+                .filter(claim -> claim.isMarkedForDeletion() && !isMounted(claim))
+                .forEach(claim ->
+                        client.resource(claim)
+                                .patch(
+                                        PatchContext.of(PatchType.JSON_MERGE),
+                                        "{\"metadata\":{\"finalizers\":null}}"));
+    }
+
+    private boolean isMounted(PersistentVolumeClaim claim) {
+        String pod = claim.getMetadata().getName().replaceFirst("^data-", "");
+        return watches.find(Pod.class, namespace, pod).isPresent();
     }
 
     private static boolean isServed(PersistentVolumeClaim claim) {

@@ -37,16 +37,21 @@ public final class Hibernation {
                 .isPresent();
     }
 
-    /** Returns the hibernation status after this observation; empty while the network is not hibernated or resuming. */
+    /**
+     * Returns the hibernation status after this observation; empty while the network is not hibernated or resuming.
+     *
+     * @param mayStop whether the chain outlasts a stop of the masternodes
+     */
     static Optional<HibernationStatus> next(
             TimeNetworkSpec spec,
+            boolean mayStop,
             Roster roster,
             Network network,
             ChainTracker chain,
             TimeNetworkStatus previous,
             Instant now) {
         Optional<HibernationStatus> before = Optional.ofNullable(previous.hibernation());
-        if (spec.hibernated()) {
+        if (spec.hibernated() && mayStop) {
             boolean isRunning = roster.all().stream().anyMatch(one -> one.instance().isPresent());
             return Optional.of(
                     step(

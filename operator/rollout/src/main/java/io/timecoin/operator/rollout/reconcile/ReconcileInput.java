@@ -89,7 +89,14 @@ public record ReconcileInput(
         Duration interval = spec.chain().blockInterval().duration();
         ChainTracker chain = ChainTracker.update(network, known, interval, now);
         Optional<HibernationStatus> hibernation =
-                Hibernation.next(spec, roster, network, chain, previous, now);
+                Hibernation.next(
+                        spec,
+                        seen.workloads().lastCopies().isEmpty(),
+                        roster,
+                        network,
+                        chain,
+                        previous,
+                        now);
         return new ReconcileInput(
                 spec,
                 Revision.of(spec),

@@ -18,6 +18,8 @@ public enum WaitReason {
     QUORUM_LOST,
     /** The next Pod needs a ConfigMap, Secret or claim that does not exist. */
     OBJECT_MISSING,
+    /** The running masternodes have the last copies of the chain. */
+    VOLUME_LOST,
     /** A container does not appear to run a masternode. */
     NOT_A_MASTERNODE
 }

@@ -166,6 +166,10 @@ record HealthConditions(ReconcileContext context, Network network) {
                 network.masternodes(one -> network.liveness(one) == NodeLiveness.DOWN).stream()
                         .map(Masternode::name)
                         .toList();
+        Optional<String> lastCopies = context.input().workloads().lastCopies();
+        if (lastCopies.isPresent()) {
+            return yes(type, ConditionReason.VOLUME_LOST, lastCopies.get());
+        }
         if (stopped.isPresent()) {
             return yes(type, stopped.get().reason(), stopped.get().message());
         }

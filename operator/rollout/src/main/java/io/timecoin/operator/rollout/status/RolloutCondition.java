@@ -42,6 +42,12 @@ final class RolloutCondition {
                     ConditionReason.HIBERNATED,
                     image + " rolls out after the network resumes");
         }
+        if (wait.reason() == WaitReason.VOLUME_LOST) {
+            return no(
+                    type,
+                    ConditionReason.VOLUME_LOST,
+                    image + " rolls out once a volume keeps the chain");
+        }
         if (wait.windowOpening().isPresent()) {
             String when =
                     "%s waits for rollout.window, which opens %s"
@@ -73,6 +79,7 @@ final class RolloutCondition {
                         case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
                         case OBJECT_MISSING -> ConditionReason.OBJECT_MISSING;
+                        case VOLUME_LOST -> ConditionReason.VOLUME_LOST;
                         case NOT_A_MASTERNODE -> ConditionReason.NOT_A_MASTERNODE;
                     };
             case RolloutPhase.Paused _ -> ConditionReason.PAUSED;

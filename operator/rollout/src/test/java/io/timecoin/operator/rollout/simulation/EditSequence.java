@@ -47,6 +47,7 @@ final class EditSequence {
     private static final Duration TICK = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofMinutes(20);
     private static final String MISTYPED = "MISTYPED";
+    private static final String SAVE_THE_CHAIN = "save the chain";
     private static final List<Behaviour> FAULTS =
             List.of(Behaviour.CRASHES, Behaviour.CANNOT_HANDSHAKE, Behaviour.WRONG_NETWORK);
 
@@ -110,7 +111,7 @@ final class EditSequence {
                         : new PreflightResult.Passed());
     }
 
-    /** @param withClusterEvents whether other tools also restart or delete masternodes, prune ConfigMaps and scan ports */
+    /** @param withClusterEvents whether other tools also restart or delete masternodes, prune ConfigMaps or claims, and scan ports */
     void run(boolean withClusterEvents) {
         network.nodes().forEach(node -> node.isPod = withClusterEvents);
         try {
@@ -189,7 +190,11 @@ final class EditSequence {
                 network.nodes().forEach(node -> node.isScanned = true);
             }
             case 5 -> deleteAStatefulSet();
-            default -> {}
+            case 6 -> {
+                note("deletion of all claims");
+                scenario.operator.lastCopies = Optional.of(SAVE_THE_CHAIN);
+            }
+            default -> scenario.operator.lastCopies = Optional.empty();
         }
     }
 
@@ -430,7 +435,10 @@ final class EditSequence {
                 message(ConditionType.ROLLOUT_COMPLETE)
                         + message(ConditionType.SCALED)
                         + message(ConditionType.READY);
-        if (advice.contains("create it")) {
+        if (message(ConditionType.DEGRADED).equals(SAVE_THE_CHAIN)) {
+            note("a volume keeps the chain");
+            scenario.operator.lastCopies = Optional.empty();
+        } else if (advice.contains("create it")) {
             note("the ConfigMaps return");
             scenario.operator.pruned.clear();
         } else if (advice.contains("rollout.paused")) {

@@ -50,6 +50,9 @@ public final class FakeOperator {
     /** The pools whose own ConfigMap has been deleted. */
     final Set<String> poolsWithoutObject = new TreeSet<>();
 
+    /** What to do, while every claim is deleted and no masternode may stop. */
+    Optional<String> lastCopies = Optional.empty();
+
     private Optional<Function<String, Optional<PreflightResult>>> preflight = Optional.empty();
     private final List<RolloutEvent> events = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
@@ -79,7 +82,8 @@ public final class FakeOperator {
                         .withWorkloads(
                                 new Workloads(
                                         preflight.map(_ -> network.restartRequest()),
-                                        missingObjects()));
+                                        missingObjects(),
+                                        lastCopies));
         return new Read(
                 stored,
                 storedVersion,
@@ -136,6 +140,9 @@ public final class FakeOperator {
     public void act(Read read, Decision decision) {
         for (Action action : decision.actions()) {
             actions.add(action);
+            if (lastCopies.isPresent() && stops(action)) {
+                violations.add(action + " stops one of the last copies of the chain");
+            }
             switch (action) {
                 case Action.Assign(String name, String revision, boolean atOnce) -> {
                     if (pruned.contains(revision) && network.isLive(owner + name)) {
@@ -171,6 +178,17 @@ public final class FakeOperator {
                 case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.Terminate _ -> {}
             }
         }
+    }
+
+    private static boolean stops(Action action) {
+        return switch (action) {
+            case Action.Assign _, Action.DeleteStuck _, Action.Terminate _, Action.Remove _ -> true;
+            case Action.Recreate _,
+                    Action.FinalizeUpgrade _,
+                    Action.Register _,
+                    Action.Deregister _ ->
+                    false;
+        };
     }
 
     private static boolean isInWave(Read read, String name) {
