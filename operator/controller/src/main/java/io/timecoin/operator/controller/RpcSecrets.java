@@ -30,9 +30,11 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
                 Metadata.owned(network, names.rpcClientSecret(), Labels.ofNetwork(names.network()));
         // Saved and restored with the keys, so it must outlive the network whenever they do.
         metadata.setOwnerReferences(Ownership.ofIdentity(network));
-        Optional<Secret> known = cluster.find(Secret.class, metadata.getName());
+        Optional<Secret> known =
+                cluster.find(Secret.class, metadata.getName())
+                        .or(() -> applier.read(Secret.class, metadata.getName()));
         Secret live = known.isPresent() ? known.get() : applier.createOnce(withNewToken(metadata));
-        applier.adopt(live, metadata.getLabels(), metadata.getOwnerReferences());
+        applier.adoptReplaced(live, metadata.getLabels(), metadata.getOwnerReferences());
     }
 
     private static Secret withNewToken(ObjectMeta metadata) {

@@ -327,6 +327,30 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     public void adopt(HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
             throws IncidentException {
         requireOwned(live);
+        setLabelsAndOwners(live, labels, owners);
+    }
+
+    /**
+     * Like {@link #adopt}, for an object whose content the user may replace. {@code kubectl replace} drops its labels and
+     * owners, so a network that has run also takes one that names no owner or manager.
+     */
+    public void adoptReplaced(
+            HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
+            throws IncidentException {
+        boolean hasRun = network.getStatus() != null && network.getStatus().chain() != null;
+        boolean isUnclaimed =
+                live.getMetadata().getOwnerReferences().isEmpty()
+                        && Labels.find(live, Labels.NETWORK).isEmpty()
+                        && Labels.find(live, Labels.MANAGED_BY).isEmpty();
+        if (!hasRun || !isUnclaimed) {
+            requireOwned(live);
+        }
+        setLabelsAndOwners(live, labels, owners);
+    }
+
+    private void setLabelsAndOwners(
+            HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
+            throws IncidentException {
         ObjectMeta metadata = live.getMetadata();
         if (!metadata.getOwnerReferences().equals(owners)
                 || !metadata.getLabels().entrySet().containsAll(labels.entrySet())) {

@@ -82,7 +82,7 @@ public final class Identities {
                 cluster.find(ConfigMap.class, names.genesis())
                         .or(() -> applier.read(ConfigMap.class, names.genesis()));
         if (live.isPresent()) {
-            applier.adopt(
+            applier.adoptReplaced(
                     live.get(), Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
             funding.adoptSecret();
         }

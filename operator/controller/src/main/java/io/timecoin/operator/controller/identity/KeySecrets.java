@@ -108,7 +108,6 @@ public record KeySecrets(
                     "Secret %s is gone, and %s is registered with its key: restore the Secret from a backup; no new key is generated, since the old one owns collateral and rewards. Without a backup, see docs/disaster-recovery.md"
                             .formatted(name, masternode.name()));
         }
-        adopt(secret.get(), masternode);
         Optional<PublicKey> held = derivePublicKey(secret.get());
         if (held.filter(masternode.key()::equals).isEmpty()) {
             throw new IncidentException(
@@ -121,11 +120,12 @@ public record KeySecrets(
                                     masternode.name(),
                                     masternode.key().toHex()));
         }
+        adopt(secret.get(), masternode);
         requireSameSource(masternode, secret.get());
     }
 
     private void adopt(Secret secret, MasternodeIdentity masternode) throws IncidentException {
-        applier.adopt(
+        applier.adoptReplaced(
                 secret,
                 Labels.ofMasternode(
                         cluster.names().network(), masternode.name(), masternode.pool()),

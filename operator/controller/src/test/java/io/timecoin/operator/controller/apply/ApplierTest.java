@@ -2,18 +2,25 @@ package io.timecoin.operator.controller.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.StubApi;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplierTest {
@@ -80,5 +87,52 @@ class ApplierTest {
                         .withCode(500)
                         .withMessage("Internal error occurred: " + cause)
                         .build());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | labels: {team: pay}                                               | true
+                    false | labels: {team: pay}                                               | false
+                    true  | labels: {time-coin.io/network: other}                             | false
+                    true  | labels: {app.kubernetes.io/managed-by: Helm}                      | false
+                    true  | ownerReferences: [{kind: ExternalSecret, name: tokens, uid: 9a8b}] | false
+                    """)
+    void aReplacedSecretIsAdoptedOnlyByANetworkThatHasRunAndIfNothingElseClaimsIt(
+            boolean hasRun, String metadata, boolean isAdopted) throws IOException {
+        try (StubApi api = new StubApi()) {
+            Applier applier = api.applier("");
+            ChainStatus chain = new ChainStatus(7, null, null, null, 4, 3, null, 0);
+            applier.network()
+                    .setStatus(TimeNetworkStatus.builder().chain(hasRun ? chain : null).build());
+            Secret replaced =
+                    api.add(
+                            Secret.class,
+                            """
+                            apiVersion: v1
+                            kind: Secret
+                            metadata: {name: testnet-rpc-client, namespace: chain, resourceVersion: '2', %s}
+                            """
+                                    .formatted(metadata));
+
+            Throwable refusal =
+                    catchThrowable(() ->
+                            applier.adoptReplaced(
+                                    replaced, Labels.ofNetwork("testnet"), List.of()));
+
+            if (isAdopted) {
+                assertThat(refusal).isNull();
+                assertThat(api.writes("PATCH"))
+                        .singleElement()
+                        .asString()
+                        .contains(Labels.NETWORK)
+                        .doesNotContain("data");
+            } else {
+                assertThat(refusal).hasMessageContaining("belongs to something else");
+                assertThat(api.writes("")).isEmpty();
+            }
+        }
     }
 }
