@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public class StoredNetwork extends CustomResource<JsonNode, JsonNode> implements Namespaced {
     @Serial private static final long serialVersionUID = 1L;
 
-    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+    private static final KubernetesSerialization JSON = QuantityReader.serialization();
 
     /**
      * The deepest field that is dropped on its own, as in {@code spec.masternodes[0].volumes}. Below it the schema is open, so this

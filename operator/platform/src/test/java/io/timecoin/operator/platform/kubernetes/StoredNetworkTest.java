@@ -10,9 +10,11 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Revision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every TimeNetwork that an API server can store can also be listed, watched and read. */
 class StoredNetworkTest {
@@ -62,6 +64,9 @@ class StoredNetworkTest {
                     initContainers: [{name: x, env: {A: b}}] | initContainers[0].env | must be a list
                     initContainers: [{name: x, args: [a, {b: c}]}] | initContainers[0].args[1] | must be a string
                     initContainers: [{name: x, tty: perhaps}] | initContainers[0].tty | must be true or false
+                    resources: {limits: {memory: 1GB}} | resources.limits.memory | must be a quantity such as 1Gi, 1G or 500m, not '1GB'
+                    initContainers: [{name: x, resources: {requests: {cpu: half}}}] | initContainers[0].resources.requests.cpu | must be a quantity such as 1Gi, 1G or 500m, not 'half'
+                    volumes: [{name: x, emptyDir: {sizeLimit: 1K}}] | volumes[0].emptyDir.sizeLimit | must be a quantity such as 1Gi, 1G or 500m, not '1K'
                     volumes: [{name: x, emptyDir: true}] | volumes[0].emptyDir | must be an object
                     topologySpreadConstraints: [{maxSkew: 3000000000}] | topologySpreadConstraints[0].maxSkew | must be an integer up to 2147483647
                     volumes: [{name: x, secret: [a]}], initContainers: [{name: x, args: a}] | volumes[0].secret | must be an object
@@ -90,6 +95,21 @@ class StoredNetworkTest {
         assertThat(reading.problem().orElseThrow())
                 .contains("spec.backup.keep", "must be an integer up to 2147483647");
         assertThat(reading.hasSpec()).isTrue();
+    }
+
+    /** Otherwise a revision would get another ID. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"1Gi", "1.5G", "512000k", "536870912", "'5e8'", "'+1Gi'", "'.5Gi'", "0.5"})
+    void everySpellingOfAQuantityIsReadAsTheClientReadsIt(String quantity) {
+        String yaml =
+                YAML.replace("labels: {}", "resources: {limits: {memory: %s}}".formatted(quantity));
+
+        NetworkReading reading = stored(yaml).read();
+
+        assertThat(reading.problem()).isEmpty();
+        assertThat(Revision.of(reading.network().getSpec()))
+                .isEqualTo(Revision.of(JSON.unmarshal(yaml, TimeNetwork.class).getSpec()));
     }
 
     /** This can happen after a later release's CRD was installed. */
