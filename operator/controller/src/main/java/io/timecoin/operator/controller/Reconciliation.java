@@ -20,7 +20,6 @@ import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.RestartRequest;
-import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.ObservedStatus;
 import io.timecoin.operator.controller.status.RolloutCheckpoint;
@@ -73,14 +72,17 @@ final class Reconciliation {
     private boolean hasObserved;
 
     Reconciliation(
-            NetworkReading reading, Context<StoredNetwork> context, OperatorContext operator) {
+            NetworkReading reading,
+            Context<StoredNetwork> context,
+            OperatorContext operator,
+            StatusPublisher publisher) {
         this.network = reading.network();
         this.specProblem = reading.problem();
         this.operator = operator;
         this.cluster = new ClusterView(network, context);
         this.client = context.getClient();
         this.applier = new Applier(client, network, operator.caches().settled());
-        this.status = new StatusWriter(network, context);
+        this.status = publisher.status();
         Caches caches = operator.caches();
         KeySecrets keys = new KeySecrets(network, cluster, applier, caches.keys());
         this.identities = new Identities(network, cluster, applier, keys, caches.geneses());
@@ -89,8 +91,7 @@ final class Reconciliation {
         this.classes = new StorageClasses(client);
         this.checkpoint = new RolloutCheckpoint(network, cluster, applier);
         this.retention = new Retention(reading, cluster, client);
-        this.publisher =
-                new StatusPublisher(network, status, new EventRecorder(client, network), operator);
+        this.publisher = publisher;
     }
 
     /** Runs the reconcile and returns the requeue delay. */

@@ -1,6 +1,8 @@
 package io.timecoin.operator.controller;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -8,11 +10,13 @@ import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.StatusWriter;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.Kstatus;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +24,17 @@ import java.util.List;
 /** Publishes the outcome of a reconcile: the status, and its events and metrics. */
 record StatusPublisher(
         TimeNetwork network, StatusWriter status, EventRecorder events, OperatorContext operator) {
+    /** An error may quote a whole object, and has to fit into a condition and an event. In characters. */
+    private static final int MAX_ERROR = 600;
+
+    static StatusPublisher of(
+            TimeNetwork network, Context<StoredNetwork> context, OperatorContext operator) {
+        return new StatusPublisher(
+                network,
+                new StatusWriter(network, context),
+                new EventRecorder(context.getClient(), network),
+                operator);
+    }
 
     /**
      * Stores a decision, and then emits its events. An earlier incident stays in the status until {@link #clearIncident}.
@@ -77,6 +92,35 @@ record StatusPublisher(
                         previous, measured, incident, network.getMetadata().getGeneration(), now);
         if (publish(next) && !IncidentStatus.reports(previous, incident)) {
             events.emit(incident.reason().text(), incident.message(), true, now);
+        }
+    }
+
+    /** Adds an error to the stored status, and emits an event for the first of a series. A conflict only means that a cache was behind. */
+    void reportFailure(RuntimeException error) {
+        if (error instanceof KubernetesClientException refusal
+                && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+            return;
+        }
+        String cause = error.toString();
+        Incident failure =
+                new Incident(
+                        ConditionReason.RECONCILE_FAILED,
+                        "the reconcile failed, and is retried: %s; if this lasts, see the operator's log"
+                                .formatted(
+                                        cause.substring(0, Math.min(cause.length(), MAX_ERROR))));
+        TimeNetworkStatus previous = status.stored();
+        Instant now = operator.clock().instant();
+        boolean isNew = failure.toCondition(ConditionType.DEGRADED).isNewIn(previous);
+        try {
+            isNew &=
+                    publish(
+                            IncidentStatus.ofFailure(
+                                    previous, failure, network.getMetadata().getGeneration(), now));
+        } finally {
+            // The error may be that the status cannot be written.
+            if (isNew) {
+                events.emit(failure.reason().text(), failure.message(), true, now);
+            }
         }
     }
 

@@ -11,12 +11,9 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.status.EventRecorder;
-import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
@@ -28,8 +25,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reconciles TimeNetworks. A reconcile that throws is retried indefinitely, with exponential backoff of up to 30
- * seconds, to outlast an API server outage.
+ * Reconciles TimeNetworks. A reconcile that throws is reported, and retried indefinitely with exponential backoff of up
+ * to 30 seconds, to outlast an API server outage.
  *
  * <p>No finalizer is needed: owner references delete everything that must go with a network.
  */
@@ -50,22 +47,28 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     public UpdateControl<StoredNetwork> reconcile(
             StoredNetwork stored, Context<StoredNetwork> context) {
         NetworkReading reading = stored.read();
-        Duration delay =
-                reading.hasSpec()
-                        ? new Reconciliation(reading, context, operator).run()
-                        : reportWithoutSpec(reading, context);
-        return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(delay);
+        StatusPublisher publisher = StatusPublisher.of(reading.network(), context, operator);
+        try {
+            Duration delay =
+                    reading.hasSpec()
+                            ? new Reconciliation(reading, context, operator, publisher).run()
+                            : reportWithoutSpec(reading, publisher);
+            return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(delay);
+        } catch (RuntimeException e) {
+            try {
+                publisher.reportFailure(e);
+            } catch (RuntimeException alsoFailed) {
+                e.addSuppressed(alsoFailed);
+            }
+            throw e;
+        }
     }
 
     /** Without a spec nothing can be observed: the status keeps its last measurements. */
-    private Duration reportWithoutSpec(NetworkReading reading, Context<StoredNetwork> context) {
-        TimeNetwork network = reading.network();
-        StatusWriter status = new StatusWriter(network, context);
+    private static Duration reportWithoutSpec(NetworkReading reading, StatusPublisher publisher) {
         Incident incident =
                 new Incident(ConditionReason.SPEC_UNREADABLE, reading.problem().orElseThrow());
-        new StatusPublisher(
-                        network, status, new EventRecorder(context.getClient(), network), operator)
-                .report(incident, status.stored());
+        publisher.report(incident, publisher.status().stored());
         return RequeueDelays.INCIDENT;
     }
 

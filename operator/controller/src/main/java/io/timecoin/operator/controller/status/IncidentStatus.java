@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds and inspects the status of a network whose reconcile is blocked by an {@link Incident}. */
+/** Builds and inspects the status of a network whose reconcile is blocked by an {@link Incident}, or has failed. */
 public final class IncidentStatus {
 
     /** The conditions that report an incident. */
@@ -22,13 +22,22 @@ public final class IncidentStatus {
 
     private IncidentStatus() {}
 
-    /** Whether a status reports an incident, which shows as the reason of its Ready condition. */
+    /** Whether a status reports an incident, which shows as the reason of its Ready condition, or a failed reconcile. */
     public static boolean hasIncident(TimeNetworkStatus status) {
-        return ConditionType.READY
-                .findIn(status)
-                .flatMap(ConditionReason::of)
-                .filter(ConditionReason::isIncident)
-                .isPresent();
+        return !reportedIn(status).isEmpty();
+    }
+
+    private static List<Condition> reportedIn(TimeNetworkStatus status) {
+        boolean isBlocked =
+                ConditionType.READY
+                        .findIn(status)
+                        .flatMap(ConditionReason::of)
+                        .filter(ConditionReason::isIncident)
+                        .isPresent();
+        return TYPES.stream()
+                .flatMap(type -> type.findIn(status).stream())
+                .filter(known -> isBlocked || ConditionReason.RECONCILE_FAILED.matches(known))
+                .toList();
     }
 
     /** Carries the previous status's incident over into the new one. It is cleared only once a reconcile completes. */
@@ -37,9 +46,9 @@ public final class IncidentStatus {
         List<Condition> conditions =
                 decided.conditions().stream()
                         .map(next ->
-                                ConditionType.of(next)
-                                        .filter(TYPES::contains)
-                                        .flatMap(type -> type.findIn(previous))
+                                reportedIn(previous).stream()
+                                        .filter(known -> known.getType().equals(next.getType()))
+                                        .findFirst()
                                         .orElse(next))
                         .toList();
         return decided.toBuilder().phase(Phase.DEGRADED).conditions(conditions).build();
@@ -78,6 +87,24 @@ public final class IncidentStatus {
                 .observedGeneration(generation)
                 .phase(Phase.DEGRADED)
                 .conditions(Stream.concat(reported, others).toList())
+                .build();
+    }
+
+    /**
+     * Adds a failed reconcile to the stored status. An error may pass with the next retry, so {@code Ready} stays as it was
+     * observed; and the spec may not have been applied, so {@code observedGeneration} stays too.
+     */
+    public static TimeNetworkStatus ofFailure(
+            TimeNetworkStatus stored, Incident failure, @Nullable Long generation, Instant now) {
+        Condition degraded =
+                ConditionResult.yes(ConditionType.DEGRADED, failure.reason(), failure.message())
+                        .condition(stored, generation, now);
+        Stream<Condition> others =
+                stored.conditions().stream()
+                        .filter(known -> !ConditionType.DEGRADED.matches(known));
+        return stored.toBuilder()
+                .phase(Phase.DEGRADED)
+                .conditions(Stream.concat(others, Stream.of(degraded)).toList())
                 .build();
     }
 }

@@ -53,15 +53,25 @@ class HealingIT {
         @BeforeAll
         void bootstrap(ApiServer.Running server) {
             cluster = TestCluster.installed(server);
-            // For the first test: the network must come up although reconciles fail.
-            cluster.nodes.failNext(3);
+
             cluster.bootstrap();
         }
 
         @Test
         @Order(1)
-        void failedReconcileIsRetried() {
-            assertThat(cluster.failures()).isPositive();
+        void failedReconcileIsReportedOnceAndRetried() {
+            cluster.awaitCondition("Degraded", "AsExpected");
+            long failures = cluster.failures();
+
+            cluster.nodes.failNext(Integer.MAX_VALUE);
+            Condition degraded = cluster.awaitCondition("Degraded", "ReconcileFailed");
+            cluster.awaitTrue("retried", () -> cluster.failures() > failures + 1);
+            cluster.nodes.failNext(0);
+
+            assertThat(degraded.getStatus()).isEqualTo("True");
+            assertThat(degraded.getMessage()).contains("the resolver of addresses fails");
+            cluster.awaitCondition("Degraded", "AsExpected");
+            assertThat(cluster.eventReasons()).containsOnlyOnce("ReconcileFailed");
         }
 
         @Test

@@ -85,6 +85,8 @@ public enum ConditionReason {
     ADMISSION_CLOSED("AdmissionClosed"),
     /** The local supervisor failed to observe the masternodes. */
     NOT_OBSERVED("NotObserved"),
+    /** The last reconcile ended with an error, and is retried. */
+    RECONCILE_FAILED("ReconcileFailed"),
     /** Nothing updates the status any more, so a client discarded its health data. */
     DOWN("Down"),
     /** The volumes of a new network are being restored from a backup. */

@@ -20,7 +20,8 @@ public final class Kstatus {
             Set.of(
                     ConditionReason.MASTERNODES_DOWN,
                     ConditionReason.MASTERNODES_HALTED,
-                    ConditionReason.PREDECESSOR_GOING);
+                    ConditionReason.PREDECESSOR_GOING,
+                    ConditionReason.RECONCILE_FAILED);
 
     /** Reasons for which a rollout or scaling stays unfinished without manual action. */
     private static final Set<ConditionReason> STALLED_REASONS =
