@@ -14,9 +14,13 @@ import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds a node's environment: the operator's variables, which identify the node, and those of its pool. */
@@ -26,6 +30,9 @@ public final class NodeEnvironment {
     private static final String NAME = Setting.NAME.variable();
     private static final String ADDRESS = Setting.P2P_ADVERTISE.variable();
     private static final List<String> OWN = List.of(POD, NAME, ADDRESS);
+
+    /** A reference as the kubelet expands it, whose name is the group; or the escape, which hides one. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]*)\\)");
 
     private NodeEnvironment() {}
 
@@ -60,8 +67,29 @@ public final class NodeEnvironment {
                 .environment(pool)
                 .forEach(setting -> settings.put(setting.name(), of(setting)));
         settings.keySet().removeAll(OWN);
-        all.addAll(settings.values());
+        while (!settings.isEmpty()) {
+            moveAfterReferences(settings.firstKey(), settings, all);
+        }
         return all;
+    }
+
+    /**
+     * The kubelet expands only references to earlier variables. Apart from that they stay sorted by name, because another
+     * order would restart the Pods.
+     */
+    private static void moveAfterReferences(
+            String name, Map<String, EnvVar> left, List<EnvVar> ordered) {
+        EnvVar variable = left.remove(name);
+        if (variable == null) {
+            return;
+        }
+        Matcher references = REFERENCE.matcher(Objects.requireNonNullElse(variable.getValue(), ""));
+        while (references.find()) {
+            if (references.group(1) != null) {
+                moveAfterReferences(references.group(1), left, ordered);
+            }
+        }
+        ordered.add(variable);
     }
 
     private static EnvVar of(EnvSetting setting) {
