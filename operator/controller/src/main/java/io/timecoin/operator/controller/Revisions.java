@@ -139,7 +139,7 @@ final class Revisions {
             return Set.of();
         }
         Predicate<RevisionContent> isEquivalent =
-                other -> content.get().isEquivalent(other, pool, names.network());
+                other -> content.get().isEquivalent(other, pool, network);
         return storedIds()
                 .filter(other -> find(other).filter(isEquivalent).isPresent())
                 .collect(Collectors.toUnmodifiableSet());

@@ -251,8 +251,14 @@ public final class StoredObservation {
     /** Returns the IDs of the revisions with a member's template. The template's hash stands for the assigned one. */
     private Set<String> equivalentRevisions(MemberStatus member, String template) {
         Set<String> alike = new TreeSet<>(Set.of(template));
+        Optional<RevisionFields> assigned =
+                revisions.values().stream()
+                        .filter(fields -> fields.templateOf(member.pool()).equals(template))
+                        .findFirst();
+        RevisionFields desired = RevisionFields.of(wanted);
         revisions.forEach((id, fields) -> {
-            if (fields.templateOf(member.pool()).equals(template)) {
+            if (assigned.filter(own -> own.isEquivalent(fields, member.pool(), desired))
+                    .isPresent()) {
                 alike.add(id);
             }
         });

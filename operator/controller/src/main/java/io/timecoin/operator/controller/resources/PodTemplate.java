@@ -18,6 +18,7 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -91,16 +92,29 @@ final class PodTemplate {
         return annotations;
     }
 
-    /** Whether they differ at most in what newer operators add, which is no reason to restart a Pod. */
-    static boolean areEquivalent(PodTemplateSpec one, PodTemplateSpec other, String network) {
+    /**
+     * Whether they differ at most in what newer operators add, or in a {@code rollout.restartAt} that the spec no longer has.
+     * Neither is a reason to restart a Pod.
+     */
+    static boolean areEquivalent(PodTemplateSpec one, PodTemplateSpec other, TimeNetwork network) {
         return one.equals(other) || normalized(one, network).equals(normalized(other, network));
     }
 
-    private static PodTemplateSpec normalized(PodTemplateSpec template, String network) {
+    private static PodTemplateSpec normalized(PodTemplateSpec template, TimeNetwork network) {
+        Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
+        if (!Objects.equals(
+                annotations.get(Labels.RESTART_AT), network.getSpec().rollout().restartAt())) {
+            annotations.remove(Labels.RESTART_AT);
+        }
         return new PodTemplateSpecBuilder(RpcVolumes.withoutClientTokens(template))
+                .editMetadata()
+                .withAnnotations(annotations)
+                .endMetadata()
                 .editSpec()
                 .withTerminationGracePeriodSeconds(null)
-                .withAffinity(HostAntiAffinity.addTo(template.getSpec().getAffinity(), network))
+                .withAffinity(
+                        HostAntiAffinity.addTo(
+                                template.getSpec().getAffinity(), network.getMetadata().getName()))
                 .editMatchingContainer(container -> Names.CONTAINER.equals(container.getName()))
                 .withTerminationMessagePolicy(null)
                 .endContainer()

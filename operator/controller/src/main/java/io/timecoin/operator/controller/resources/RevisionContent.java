@@ -75,7 +75,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
     }
 
     /** Whether a pool's Pods are equivalent in both revisions, so that switching needs no restart. */
-    public boolean isEquivalent(RevisionContent other, String pool, String network) {
+    public boolean isEquivalent(RevisionContent other, String pool, TimeNetwork network) {
         PodTemplateSpec own = pools.get(pool);
         PodTemplateSpec others = other.pools().get(pool);
         return own != null && others != null && PodTemplate.areEquivalent(own, others, network);

@@ -32,9 +32,29 @@ class RevisionContentTest {
                 revision(NETWORK.replace("tier: Free", "tier: Free, labels: {team: chain}"));
 
         assertThat(revision(NETWORK).id()).isEqualTo(earlier.id());
-        assertThat(next.isEquivalent(earlier, "gold", "testnet")).isTrue();
-        assertThat(next.isEquivalent(earlier, "free", "testnet")).isFalse();
-        assertThat(next.isEquivalent(earlier, "silver", "testnet")).isFalse();
+        assertThat(next.isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK))).isTrue();
+        assertThat(next.isEquivalent(earlier, "free", TimeNetworkCodec.parse(NETWORK))).isFalse();
+        assertThat(next.isEquivalent(earlier, "silver", TimeNetworkCodec.parse(NETWORK))).isFalse();
+    }
+
+    @Test
+    void aRestartAtRestartsPodsOnlyWhileTheSpecHasIt() {
+        String first = NETWORK + "  rollout: {restartAt: monday}\n";
+        String second = first.replace("monday", "friday");
+        RevisionContent restarted = revision(first);
+
+        assertThat(revision(NETWORK).isEquivalent(restarted, "gold", TimeNetworkCodec.parse(first)))
+                .isFalse();
+        assertThat(restarted.isEquivalent(revision(second), "gold", TimeNetworkCodec.parse(second)))
+                .isFalse();
+        assertThat(
+                        restarted.isEquivalent(
+                                revision(NETWORK), "gold", TimeNetworkCodec.parse(NETWORK)))
+                .isTrue();
+        assertThat(
+                        restarted.isEquivalent(
+                                revision(NETWORK), "gold", TimeNetworkCodec.parse(second)))
+                .isTrue();
     }
 
     @Test
@@ -45,7 +65,7 @@ class RevisionContentTest {
         RevisionContent earlier = new RevisionContent(current.id(), current.image(), pools);
 
         assertThat(earlier).isNotEqualTo(current);
-        assertThat(current.isEquivalent(earlier, "gold", "testnet")).isTrue();
+        assertThat(current.isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK))).isTrue();
     }
 
     @Test
@@ -54,7 +74,8 @@ class RevisionContentTest {
         earlier.pools().values().forEach(template -> template.getSpec().setAffinity(null));
 
         assertThat(revision(NETWORK)).isNotEqualTo(earlier);
-        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", "testnet")).isTrue();
+        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK)))
+                .isTrue();
     }
 
     @Test
@@ -66,7 +87,8 @@ class RevisionContentTest {
                         pod.getSpec().getContainers().getFirst().setTerminationMessagePolicy(null));
 
         assertThat(revision(NETWORK)).isNotEqualTo(earlier);
-        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", "testnet")).isTrue();
+        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", TimeNetworkCodec.parse(NETWORK)))
+                .isTrue();
     }
 
     @Test
@@ -75,7 +97,7 @@ class RevisionContentTest {
         RevisionContent secured = revision(NETWORK + "  rpc: {tls: {secretName: rpc-cert}}\n");
 
         assertThat(secured.id()).isNotEqualTo(plain.id());
-        assertThat(secured.isEquivalent(plain, "gold", "testnet")).isFalse();
+        assertThat(secured.isEquivalent(plain, "gold", TimeNetworkCodec.parse(NETWORK))).isFalse();
         assertThat(secured.configMaps()).isEqualTo(plain.configMaps());
         assertThat(secured.pools().values())
                 .allSatisfy(pod -> {

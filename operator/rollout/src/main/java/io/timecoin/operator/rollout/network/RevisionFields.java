@@ -24,10 +24,11 @@ public record RevisionFields(SortedMap<String, String> hashes) {
     public static final RevisionFields UNKNOWN = new RevisionFields(new TreeMap<>());
 
     private static final String POOLS = "masternodes[";
+    private static final String RESTART_AT = "rollout.restartAt";
 
     /** Paths in the spec, for the parts of a revision that have another name. */
     private static final Map<String, String> PATHS =
-            Map.of("restartAt", "rollout.restartAt", "rpcTls", "rpc.tls");
+            Map.of("restartAt", RESTART_AT, "rpcTls", "rpc.tls");
 
     public RevisionFields {
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
@@ -92,6 +93,24 @@ public record RevisionFields(SortedMap<String, String> hashes) {
                                 field.getKey().startsWith(own) || !field.getKey().startsWith(POOLS))
                         .map(field -> field.getKey() + "=" + field.getValue())
                         .collect(Collectors.joining("\n")));
+    }
+
+    /**
+     * Whether a pool's masternodes need no restart between the two revisions. A {@code rollout.restartAt} counts only while
+     * the desired revision has that value, so that removing it restarts nothing.
+     */
+    public boolean isEquivalent(RevisionFields other, String pool, RevisionFields desired) {
+        return withoutPastRestart(desired)
+                .templateOf(pool)
+                .equals(other.withoutPastRestart(desired).templateOf(pool));
+    }
+
+    private RevisionFields withoutPastRestart(RevisionFields desired) {
+        SortedMap<String, String> current = new TreeMap<>(hashes);
+        current.computeIfPresent(
+                RESTART_AT,
+                (_, value) -> value.equals(desired.hashes.get(RESTART_AT)) ? value : null);
+        return new RevisionFields(current);
     }
 
     /** Returns the paths that differ, sorted; a pool that only one revision has is one path. None if either is unknown. */

@@ -166,7 +166,7 @@ final class EditSequence {
     }
 
     private void clusterEvent() {
-        switch (cluster.nextInt(8)) {
+        switch (cluster.nextInt(10)) {
             case 0 -> {
                 note("a restart");
                 network.nodes().stream()
@@ -194,6 +194,7 @@ final class EditSequence {
                 note("deletion of all claims");
                 scenario.operator.lastCopies = Optional.of(SAVE_THE_CHAIN);
             }
+            case 7 -> edit("no restartAt", tree -> tree.withObject("/rollout").remove("restartAt"));
             default -> scenario.operator.lastCopies = Optional.empty();
         }
     }

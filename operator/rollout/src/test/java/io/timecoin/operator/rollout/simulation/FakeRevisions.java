@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
 /** The templates that a platform stores for each revision, and the equivalences that it reports from them. */
 final class FakeRevisions {
     /** What the masternodes of a pool run. */
-    record Template(String image, Object settings) {}
+    record Template(String image, Object settings, Optional<String> restartAt) {}
 
     private final FakeNetwork network;
     private final Map<String, Map<String, Template>> templates = new HashMap<>();
+
+    private Optional<String> restartAt = Optional.empty();
 
     FakeRevisions(FakeNetwork network) {
         this.network = network;
@@ -23,25 +25,39 @@ final class FakeRevisions {
 
     /** Stores a spec's revision. A dropped pool that still has masternodes keeps its settings, with the new image. */
     void store(TimeNetworkSpec spec, boolean isStable) {
+        restartAt = Optional.ofNullable(spec.rollout().restartAt());
         Map<String, Template> pools =
                 templates.computeIfAbsent(Revision.of(spec).id(), _ -> new HashMap<>());
         for (MasternodePool pool : spec.masternodes()) {
-            Object settings =
-                    List.of(pool.labels(), pool.env(), String.valueOf(spec.rollout().restartAt()));
-            pools.put(pool.name(), new Template(spec.image(), settings));
+            Object settings = List.of(pool.labels(), pool.env());
+            pools.put(pool.name(), new Template(spec.image(), settings, restartAt));
         }
         if (!isStable) {
             network.nodes()
                     .forEach(node ->
-                            assignedTo(node)
+                            stored(node.assigned, node.pool)
                                     .ifPresent(old ->
                                             pools.putIfAbsent(
                                                     node.pool,
-                                                    new Template(spec.image(), old.settings()))));
+                                                    new Template(
+                                                            spec.image(),
+                                                            old.settings(),
+                                                            old.restartAt()))));
         }
     }
 
+    /** Returns a template, without a restartAt that the spec no longer has. */
     Optional<Template> of(String revision, String pool) {
+        return stored(revision, pool)
+                .map(known ->
+                        new Template(
+                                known.image(),
+                                known.settings(),
+                                known.restartAt()
+                                        .filter(value -> restartAt.equals(Optional.of(value)))));
+    }
+
+    private Optional<Template> stored(String revision, String pool) {
         return Optional.ofNullable(templates.getOrDefault(revision, Map.of()).get(pool));
     }
 

@@ -2,15 +2,22 @@ package io.timecoin.operator.rollout.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.StoredObservation;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which masternodes restart. */
 class RestartTest {
@@ -65,6 +72,29 @@ class RestartTest {
         assertThat(starts(scenario))
                 .containsExactly(before.get(0) + 1, before.get(1), before.get(2), before.get(3));
         assertThat(scenario.rollout().wave()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 60})
+    void removingRestartAtDuringOrAfterItsRolloutRestartsNothingAsPlanned(int seconds) {
+        Scenario scenario = Scenario.running(FOUR).comparingTemplates();
+        scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "monday"))
+                .run(Duration.ofSeconds(seconds));
+        List<Integer> before = starts(scenario);
+        assertThat(before).contains(2);
+        TimeNetwork known = scenario.resource();
+        known.setStatus(scenario.status());
+
+        scenario.apply(FOUR, Behaviour.GOOD);
+
+        Instant now = scenario.network.now();
+        Observation stored = StoredObservation.of(known, scenario.resource(), now);
+        assertThat(
+                        Forecast.of(scenario.resource(), stored, scenario.status(), now, false)
+                                .restarted())
+                .isEmpty();
+        scenario.runUntil(RolloutStep.COMPLETE);
+        assertThat(starts(scenario)).isEqualTo(before);
     }
 
     private static List<Integer> starts(Scenario scenario) {

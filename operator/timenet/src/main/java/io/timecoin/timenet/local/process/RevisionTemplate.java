@@ -46,11 +46,11 @@ public record RevisionTemplate(
     }
 
     /** Whether a pool's masternodes run the same under both revisions, so that switching needs no restart. */
-    public boolean isEquivalent(RevisionTemplate other, String pool) {
+    public boolean isEquivalent(RevisionTemplate other, String pool, RevisionFields desired) {
         RevisionFields own = new RevisionFields(fields);
         RevisionFields others = new RevisionFields(other.fields);
         if (own.hasPool(pool) && others.hasPool(pool)) {
-            return own.templateOf(pool).equals(others.templateOf(pool));
+            return own.isEquivalent(others, pool, desired);
         }
         return (hasDropped(pool) || other.hasDropped(pool))
                 && image.equals(other.image)

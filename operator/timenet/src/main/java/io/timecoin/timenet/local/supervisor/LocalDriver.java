@@ -21,6 +21,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.RegistrationState;
+import io.timecoin.operator.rollout.network.RevisionFields;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.timenet.local.process.NodeFailure;
@@ -99,12 +100,13 @@ public final class LocalDriver implements AutoCloseable {
         List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
         Map<String, RevisionTemplate> templates =
                 revisions.load(desired.getSpec(), revisionsInUse());
+        RevisionFields wanted = RevisionFields.of(desired.getSpec());
         Duration timeout = new PollIntervals(nodeSlots.size()).pollTimeout();
         List<CompletableFuture<Masternode>> looks =
                 nodeSlots.stream()
                         .map(nodeSlot ->
                                 CompletableFuture.supplyAsync(
-                                        () -> poll(nodeSlot, templates, timeout), polls))
+                                        () -> poll(nodeSlot, templates, wanted, timeout), polls))
                         .toList();
         List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
         RegistrationState registration =
@@ -126,9 +128,12 @@ public final class LocalDriver implements AutoCloseable {
     }
 
     private static Set<String> equivalentTo(
-            RevisionTemplate assigned, String pool, Collection<RevisionTemplate> templates) {
+            RevisionTemplate assigned,
+            String pool,
+            Collection<RevisionTemplate> templates,
+            RevisionFields desired) {
         return templates.stream()
-                .filter(other -> assigned.isEquivalent(other, pool))
+                .filter(other -> assigned.isEquivalent(other, pool, desired))
                 .map(RevisionTemplate::id)
                 .collect(Collectors.toSet());
     }
@@ -150,7 +155,10 @@ public final class LocalDriver implements AutoCloseable {
     }
 
     private Masternode poll(
-            NodeSlot nodeSlot, Map<String, RevisionTemplate> templates, Duration timeout) {
+            NodeSlot nodeSlot,
+            Map<String, RevisionTemplate> templates,
+            RevisionFields desired,
+            Duration timeout) {
         NodeFolder node = network.node(nodeSlot.name());
         ProcessStep.Facts facts = processes.facts(node);
         Optional<Instance> instance = facts.process().map(LocalDriver::instance);
@@ -173,7 +181,7 @@ public final class LocalDriver implements AutoCloseable {
                 health,
                 facts.wanted()
                         .map(templates::get)
-                        .map(own -> equivalentTo(own, nodeSlot.pool(), templates.values()))
+                        .map(own -> equivalentTo(own, nodeSlot.pool(), templates.values(), desired))
                         .orElse(Set.of()),
                 false);
     }
