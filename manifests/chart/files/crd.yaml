@@ -2823,6 +2823,10 @@ spec:
                         items:
                           type: string
                         type: array
+                      revision:
+                        description: The stable revision, if it is checked for a restart
+                          that was requested after the rollout's revision had failed.
+                        type: string
                       since:
                         description: When the preflight began.
                         format: date-time

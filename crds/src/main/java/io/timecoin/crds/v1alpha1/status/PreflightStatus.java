@@ -19,11 +19,20 @@ public record PreflightStatus(
                 @SchemaFrom(type = String.class)
                 @Required
                 Instant since,
-        @JsonPropertyDescription("Why it failed or was skipped.") @Nullable String message) {
+        @JsonPropertyDescription("Why it failed or was skipped.") @Nullable String message,
+        @JsonPropertyDescription(
+                        "The stable revision, if it is checked for a restart that was requested after the rollout's revision had failed.")
+                @Nullable String revision) {
 
     public PreflightStatus {
         requireNonNull(step, "status.rollout.preflight.step");
         requireNonNull(since, "status.rollout.preflight.since");
         pools = pools == null ? List.of() : List.copyOf(pools);
+    }
+
+    /** A preflight of the rollout's own revision. */
+    public PreflightStatus(
+            PreflightStep step, List<String> pools, Instant since, @Nullable String message) {
+        this(step, pools, since, message, null);
     }
 }

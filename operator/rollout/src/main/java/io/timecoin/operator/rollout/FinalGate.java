@@ -42,10 +42,10 @@ final class FinalGate {
         }
         return GateChecks.sample(
                         context, GateChecks.of(context, GateChecks.wholeNetwork(context), true))
-                .then(
-                        context.isRollback()
-                                ? RolloutEnd::rolledBack
-                                : FinalGate::completeWithExcused);
+                .then(passed ->
+                        passed.isRollback()
+                                ? RestartRequests.afterRollback(passed).then(RolloutEnd::rolledBack)
+                                : completeWithExcused(passed));
     }
 
     private static Step completeWithExcused(ReconcileContext context) {

@@ -40,7 +40,7 @@ final class MaintenanceWindow {
     static Optional<String> opening(ReconcileContext context, String target) {
         return Optional.ofNullable(context.input().spec().rollout().window())
                 .filter(_ -> context.stable().isPresent() && !context.input().isHalted())
-                .filter(_ -> !context.isRollback())
+                .filter(_ -> !context.isRollback() || context.isRestartOnStable())
                 .filter(_ -> restartsLiveNode(context, target))
                 .flatMap(window -> new MaintenanceWindow(window).opening(context.now()))
                 .map(FORMAT::format);

@@ -32,27 +32,29 @@ public final class Preflight {
 
     private Preflight() {}
 
-    /** Returns the preflight whose checks the platform must run, on the revision of {@code status.rollout}. */
+    /** Returns the preflight whose checks the platform must run: on its own revision if it names one, or else on the rollout's. */
     public static Optional<PreflightStatus> running(TimeNetworkStatus stored) {
-        RolloutStatus rollout = stored.rollout();
-        return rollout != null
-                        && RolloutPhase.of(rollout)
-                                instanceof RolloutPhase.Preflight(PreflightStatus checks)
-                ? Optional.of(checks)
-                : Optional.empty();
+        return running(Optional.ofNullable(stored.rollout()));
+    }
+
+    private static Optional<PreflightStatus> running(Optional<RolloutStatus> rollout) {
+        return rollout.filter(known ->
+                        RolloutPhase.of(known) instanceof RolloutPhase.Preflight
+                                || RolloutPhase.of(known) instanceof RolloutPhase.RestartPreflight)
+                .map(RolloutStatus::preflight);
     }
 
     /** Starts or continues the preflight. Leaves the next move open once the waves may begin. */
     static Step evaluate(ReconcileContext context) {
-        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus running)) {
-            return evaluateResults(context, running);
-        }
-        return context.current().preflight() == null ? start(context) : Step.of(context);
+        return running(context.active())
+                .map(running -> evaluateResults(context, running))
+                .orElseGet(() ->
+                        context.current().preflight() == null ? start(context) : Step.of(context));
     }
 
     /** Ends a running preflight without a verdict. */
     static Step skip(ReconcileContext context, String reason) {
-        return context.phase() instanceof RolloutPhase.Preflight
+        return running(context.active()).isPresent()
                 ? Step.of(context, state -> state.endPreflight(PreflightStep.SKIPPED, reason))
                         .emit(
                                 EventReason.PREFLIGHT_SKIPPED,
@@ -62,7 +64,7 @@ public final class Preflight {
 
     /** Forgets a running preflight, so that its checks end, and start again when the rollout continues. */
     static Step cancel(ReconcileContext context) {
-        return context.active().isPresent() && context.phase() instanceof RolloutPhase.Preflight
+        return running(context.active()).isPresent()
                 ? Step.of(context, RolloutState::forgetPreflight)
                 : Step.of(context);
     }
@@ -127,7 +129,7 @@ public final class Preflight {
                                         MessageText.abbreviate(running.pools())));
     }
 
-    private static Obstacle checkOf(List<String> pools) {
+    static Obstacle checkOf(List<String> pools) {
         return Obstacle.of("the check of the settings of " + MessageText.abbreviate(pools));
     }
 }

@@ -1,12 +1,16 @@
 package io.timecoin.operator.rollout;
 
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.Roster;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Step;
-import java.util.Optional;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.List;
 
 /**
  * Reacts to a new request to restart masternodes, such as {@code kubectl rollout restart} (rollouts.md, Restart the masternodes). Their settings
@@ -28,17 +32,58 @@ final class RestartRequests {
                 : Step.of(context);
     }
 
-    /** Lets a failed revision roll out again. One that a person has aborted stays aborted. */
+    /** Lets a failed revision roll out again. One that a person has aborted stays aborted, so the stable one restarts. */
     static Step retryAfterFailure(ReconcileContext context) {
-        return isNew(context)
-                        && context.rollout().filter(last -> last.abortedAt() == null).isPresent()
-                ? Step.of(context, RolloutState::forgetFailure)
+        if (!context.hasNewRestartRequest()) {
+            return Step.of(context);
+        }
+        if (context.rollout().orElseThrow().abortedAt() == null) {
+            return Step.of(context, RolloutState::forgetFailure);
+        }
+        return context.unresolvedRollout()
+                        .filter(last -> last.step() == RolloutStep.ROLLED_BACK)
+                        .isPresent()
+                ? restartOnStable(context)
                 : Step.of(context);
+    }
+
+    /**
+     * Goes on to the restart that a failed rollout has not delivered, instead of ending its rollback. After an abort, nobody
+     * wants that; and a newer request gets its own retry first.
+     */
+    static Step afterRollback(ReconcileContext context) {
+        return context.isRestartOnStable() || context.isAborting() || context.hasNewRestartRequest()
+                ? Step.of(context)
+                : restartOnStable(context);
+    }
+
+    private static Step restartOnStable(ReconcileContext context) {
+        Revision stable = context.stable().orElseThrow();
+        List<Masternode> requested =
+                context.network()
+                        .masternodes(one ->
+                                one.restart()
+                                        && !one.hibernated()
+                                        && one.hasTemplateOf(stable.id())
+                                        && Roster.isWanted(context.input().spec(), one));
+        if (requested.isEmpty() || context.input().preflight().isEmpty()) {
+            return Step.of(context);
+        }
+        List<String> pools = requested.stream().map(Masternode::pool).distinct().toList();
+        List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
+        return Step.of(context, state -> state.rollBack(down).restartOnStable(pools))
+                .emit(
+                        EventReason.ROLLOUT_STARTED,
+                        "the requested restart of %s follows on the stable revision of %s"
+                                .formatted(
+                                        MessageText.count(requested.size(), "masternode"),
+                                        stable.image()))
+                .waitFor(Preflight.checkOf(pools));
     }
 
     /** Takes the rollout in progress back to its preflight for a new request. */
     static Step duringRollout(ReconcileContext context) {
-        if (!isNew(context) || context.isRollback()) {
+        if (!context.hasNewRestartRequest() || context.isRollback()) {
             return Step.of(context);
         }
         if (context.phase() instanceof RolloutPhase.BeforeWaves) {
@@ -47,14 +92,5 @@ final class RestartRequests {
         return context.current().onHaltedChain()
                 ? Step.of(context, RolloutState::coverRestartRequest)
                 : RolloutStart.supersede(context, "a restart was requested");
-    }
-
-    private static boolean isNew(ReconcileContext context) {
-        Optional<String> covered = context.rollout().map(RolloutStatus::restartRequest);
-        Optional<String> current = context.input().workloads().restartRequest();
-        return covered.isPresent()
-                && current.isPresent()
-                && !covered.equals(current)
-                && !context.network().masternodes(Masternode::restart).isEmpty();
     }
 }

@@ -27,6 +27,9 @@ final class RevisionFaults {
     /** Fails a rollout that has begun its waves and has such a fault, or has lost the quorum. */
     static Step find(ReconcileContext context) {
         Step step = Step.of(context);
+        if (context.isRestartOnStable()) {
+            return lostQuorum(context).map(fault -> step.to(new Move.Fail(fault))).orElse(step);
+        }
         if (context.isRollback() || context.phase() instanceof RolloutPhase.BeforeWaves) {
             return step;
         }

@@ -130,6 +130,7 @@ public final class Rollout {
     private static Step evaluatePhase(ReconcileContext context) {
         return switch (context.phase()) {
             case RolloutPhase.BeforeWaves _ -> RolloutStart.decideStrategy(context);
+            case RolloutPhase.RestartPreflight _ -> Preflight.evaluate(context);
             case RolloutPhase.Wave _, RolloutPhase.Hold _, RolloutPhase.RollbackWave _ ->
                     Waves.evaluate(context);
             case RolloutPhase.FinalGate _, RolloutPhase.RollbackFinalGate _ ->

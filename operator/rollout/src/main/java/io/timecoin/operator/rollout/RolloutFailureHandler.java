@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.FailureAction;
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
@@ -23,6 +24,7 @@ import java.util.List;
  *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault.
  *   <li>A rollout that fails before its waves ends at once, and restarts no live masternode.
  *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
+ *   <li>A restart that is still requested then follows on the stable revision: {@link RestartRequests}.
  * </ol>
  */
 final class RolloutFailureHandler {
@@ -30,6 +32,9 @@ final class RolloutFailureHandler {
 
     static Step handle(ReconcileContext context, Move.Fail fail) {
         Obstacle cause = fail.cause();
+        if (context.isRestartOnStable()) {
+            return handleRestart(context, cause);
+        }
         if (context.isRollback()) {
             return Step.of(
                             context,
@@ -51,6 +56,22 @@ final class RolloutFailureHandler {
                         "%s failed %s: %s"
                                 .formatted(RolloutText.change(rollout), where, cause.message()))
                 .then(failed -> stopOrRollBack(failed, fail.onlyUnknown()));
+    }
+
+    /** A restart that its preflight refuses has stopped no masternode, so the network is rolled back as before. */
+    private static Step handleRestart(ReconcileContext context, Obstacle cause) {
+        String what = "the restart on the stable revision failed";
+        boolean isRefused =
+                RolloutPhase.restartPreflight(context.current()).orElseThrow().step()
+                        == PreflightStep.FAILED;
+        return Step.of(
+                        context,
+                        state ->
+                                isRefused
+                                        ? state.endRolledBack()
+                                        : state.failAgain(what, cause).endFailed())
+                .emit(EventReason.ROLLOUT_FAILED, what + ": " + cause.message())
+                .to(new Move.Wait());
     }
 
     private static Step stopOrRollBack(ReconcileContext context, boolean onlyUnknown) {
@@ -77,7 +98,9 @@ final class RolloutFailureHandler {
             return Step.of(context, RolloutState::endFailed).to(new Move.Wait());
         }
         return isBeforeWaves && moved.isEmpty()
-                ? Step.of(context, RolloutState::endRolledBack).to(new Move.Wait())
+                ? RestartRequests.afterRollback(context)
+                        .then(next ->
+                                Step.of(next, RolloutState::endRolledBack).to(new Move.Wait()))
                 : beginRollback(context).to(new Move.NextWave());
     }
 

@@ -16,6 +16,7 @@ import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Step;
@@ -48,11 +49,12 @@ final class RolloutStart {
 
     /** Nor is one that a restart broke, or a restart that does not fix it would pass. */
     private static boolean hasFailedRestart(ReconcileContext context, Masternode masternode) {
-        return context.isRevert()
-                && context.rollout()
-                        .filter(last -> last.revision().equals(context.input().desired().id()))
-                        .filter(last -> last.failedMasternodes().contains(masternode.name()))
-                        .isPresent();
+        return context.rollout()
+                .filter(last ->
+                        context.isRevert() || RolloutPhase.restartPreflight(last).isPresent())
+                .filter(last -> last.revision().equals(context.input().desired().id()))
+                .filter(last -> last.failedMasternodes().contains(masternode.name()))
+                .isPresent();
     }
 
     /** A masternode that the last rollout broke is not excused, or an edit that does not fix it would pass. */

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,7 +39,11 @@ public record PreflightChecks(
             return Optional.ofNullable(status.rollout())
                     .map(RolloutStatus::revision)
                     .flatMap(id ->
-                            running.map(known -> new Attempt(id, known.since(), known.pools())));
+                            running.map(known ->
+                                    new Attempt(
+                                            Objects.requireNonNullElse(known.revision(), id),
+                                            known.since(),
+                                            known.pools())));
         }
     }
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.simulation.Behaviour;
@@ -134,6 +135,35 @@ class RestartIT {
         assertThat(pods(cluster)).isEqualTo(before);
         server.kubectl("create", "configmap", "pruned", "--namespace", cluster.namespace());
         awaitNext(cluster, first);
+    }
+
+    @Test
+    @Order(6)
+    void aRestartAfterARollbackRetriesAndThenRestartsTheStableRevision(ApiServer.Running server) {
+        cluster.apply(
+                TestCluster.YAML.replace(
+                        "time-node:1.0.0", "time-node:missing\n  imagePullPolicy: Never"),
+                Behaviour.GOOD);
+        cluster.awaitCondition("RolloutComplete", "RolledBack");
+        Map<String, String> before = pods(cluster);
+        Instant first = startedAt(cluster.status());
+
+        server.kubectl(
+                "rollout",
+                "restart",
+                "statefulset/testnet-free-0",
+                "--namespace",
+                cluster.namespace());
+
+        assertThat(awaitNext(cluster, first).rollout())
+                .extracting(RolloutStatus::step)
+                .isEqualTo(RolloutStep.ROLLED_BACK);
+        Map<String, String> after = pods(cluster);
+        assertThat(after.remove("free-0")).isNotEqualTo(before.remove("free-0"));
+        assertThat(after).isEqualTo(before);
+        assertThat(cluster.all(Pod.class))
+                .extracting(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                .containsOnly("time-node:1.0.0");
     }
 
     /** Waits for the completion of a rollout that started after {@code first}. */

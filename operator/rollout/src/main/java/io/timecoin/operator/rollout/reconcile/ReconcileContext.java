@@ -126,7 +126,8 @@ public final class ReconcileContext {
 
     /** Whether the rollback after an abort is in progress. */
     public boolean isAborting() {
-        return active().filter(known -> known.abortedAt() != null).isPresent();
+        return active().filter(known -> known.abortedAt() != null).isPresent()
+                && !isRestartOnStable();
     }
 
     public RevisionHistory history() {
@@ -144,7 +145,9 @@ public final class ReconcileContext {
         RolloutSpec spec = input.spec().rollout();
         RolloutStrategy strategy =
                 Optional.ofNullable(current().strategy()).orElse(spec.strategy());
-        return isRollback() ? WaveLimits.ofRollback(strategy) : WaveLimits.of(spec, strategy);
+        return isRollback() && !isRestartOnStable()
+                ? WaveLimits.ofRollback(strategy)
+                : WaveLimits.of(spec, strategy);
     }
 
     /** Returns the phase of the rollout in progress, which must exist. */
@@ -155,6 +158,21 @@ public final class ReconcileContext {
     /** Whether a rollback is in progress. */
     public boolean isRollback() {
         return active().isPresent() && phase() instanceof RolloutPhase.RollingBack;
+    }
+
+    /** Whether the rollback in progress has gone on to a requested restart, which takes the care of a rollout. */
+    public boolean isRestartOnStable() {
+        return active().flatMap(RolloutPhase::restartPreflight).isPresent();
+    }
+
+    /** Whether a masternode is to restart for a request that came after those that the last rollout covers. */
+    public boolean hasNewRestartRequest() {
+        Optional<String> covered = rollout().map(RolloutStatus::restartRequest);
+        Optional<String> current = input.workloads().restartRequest();
+        return covered.isPresent()
+                && current.isPresent()
+                && !covered.equals(current)
+                && !network().masternodes(Masternode::restart).isEmpty();
     }
 
     /** Whether the rollout's own work is being timed: a wave from its first restart on, or gates that have yet to pass. */

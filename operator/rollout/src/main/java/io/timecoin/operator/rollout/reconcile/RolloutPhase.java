@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.status.HoldStatus;
 import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import java.util.Optional;
 
 /**
  * Where a rollout stands, derived from its stored status.
@@ -12,6 +13,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
  * Starting -> Preflight -> Wave <-> FinalGate -> Complete
  *                          Wave <-> Hold
  * a failure or an abort -> RollbackWave <-> RollbackFinalGate -> RolledBack
+ * a restart that is still requested then -> RestartPreflight -> RollbackWave
  * a failure that is not rolled back -> Paused or Failed
  * }</pre>
  *
@@ -42,7 +44,10 @@ public sealed interface RolloutPhase {
     /** No wave is left, and the gates check the whole network. */
     record FinalGate() implements RolloutPhase {}
 
-    /** A wave of masternodes returns to the stable revision. */
+    /** The stable revision's image checks the settings, before a requested restart on it. */
+    record RestartPreflight(PreflightStatus checks) implements RollingBack {}
+
+    /** A wave of masternodes returns to the stable revision, or restarts on it. */
     record RollbackWave() implements RollingBack {}
 
     /** All have returned, and the gates check the whole network. */
@@ -65,7 +70,11 @@ public sealed interface RolloutPhase {
         return switch (rollout.step()) {
             case UPGRADING -> ofUpgrade(rollout);
             case FINAL_GATE -> new FinalGate();
-            case ROLLING_BACK -> new RollbackWave();
+            case ROLLING_BACK ->
+                    restartPreflight(rollout)
+                            .filter(checks -> checks.step() == PreflightStep.RUNNING)
+                            .<RolloutPhase>map(RestartPreflight::new)
+                            .orElseGet(RollbackWave::new);
             case FINAL_GATE_OF_ROLLBACK -> new RollbackFinalGate();
             case COMPLETE -> new Complete();
             case ROLLED_BACK -> new RolledBack(rollout.abortedAt() != null);
@@ -77,6 +86,11 @@ public sealed interface RolloutPhase {
     /** Whether the rollout is in progress. */
     static boolean isActive(RolloutStatus rollout) {
         return !(of(rollout) instanceof Ended);
+    }
+
+    /** Returns the preflight of the restart on the stable revision, if the rollback has come that far. */
+    static Optional<PreflightStatus> restartPreflight(RolloutStatus rollout) {
+        return Optional.ofNullable(rollout.preflight()).filter(checks -> checks.revision() != null);
     }
 
     private static RolloutPhase ofUpgrade(RolloutStatus rollout) {

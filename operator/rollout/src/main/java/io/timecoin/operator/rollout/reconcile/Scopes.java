@@ -43,7 +43,8 @@ public final class Scopes {
                     .filter(one -> stable.filter(one::hasTemplateOf).isPresent())
                     .forEach(one -> skipped.add(one.name()));
         }
-        if (context.isRollback()) {
+        if (context.isRollback()
+                && (!context.isRestartOnStable() || context.hasNewRestartRequest())) {
             // Their restart has had no preflight, or may be what has failed.
             context.network()
                     .masternodes(one -> one.restart() && one.hasTemplateOf(target))

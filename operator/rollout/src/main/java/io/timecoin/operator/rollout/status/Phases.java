@@ -64,12 +64,14 @@ final class Phases {
     static String summary(RolloutStatus rollout) {
         String wave = rollout.wave() + "/" + rollout.waves();
         return switch (RolloutPhase.of(rollout)) {
-            case RolloutPhase.Preflight _ -> "preflight";
+            case RolloutPhase.Preflight _, RolloutPhase.RestartPreflight _ -> "preflight";
             case RolloutPhase.Starting _, RolloutPhase.Wave _ ->
                     rollout.wave() == 0 ? "before wave 1" : "wave " + wave;
             case RolloutPhase.Hold _ -> "wave " + wave + ", held";
             case RolloutPhase.FinalGate _ -> "final gate";
-            case RolloutPhase.RollbackWave _ -> "rollback " + wave;
+            case RolloutPhase.RollbackWave _ ->
+                    (RolloutPhase.restartPreflight(rollout).isPresent() ? "restart " : "rollback ")
+                            + wave;
             case RolloutPhase.RollbackFinalGate _ -> "final gate of rollback";
             case RolloutPhase.Paused _ -> "paused";
             case RolloutPhase.Complete _ -> "complete";

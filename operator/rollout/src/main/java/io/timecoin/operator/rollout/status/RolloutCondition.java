@@ -3,8 +3,10 @@ package io.timecoin.operator.rollout.status;
 import static io.timecoin.operator.rollout.status.ConditionResult.no;
 import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
@@ -30,7 +32,9 @@ final class RolloutCondition {
                         no(
                                 ConditionType.ROLLOUT_COMPLETE,
                                 reason(rollout, waitReason),
-                                message(rollout) + unrevertable(context, rollout)));
+                                message(rollout)
+                                        + unrevertable(context, rollout)
+                                        + pendingRestart(context, rollout)));
     }
 
     private static ConditionResult ofIdle(ReconcileContext context, Move.Wait wait) {
@@ -117,5 +121,22 @@ final class RolloutCondition {
                 ? ""
                 : "; it still runs on %s, whose pool the stable revision lacks"
                         .formatted(MessageText.abbreviate(names));
+    }
+
+    private static String pendingRestart(ReconcileContext context, RolloutStatus rollout) {
+        List<String> names =
+                context.network().masternodes(Masternode::restart).stream()
+                        .map(Masternode::name)
+                        .toList();
+        if (names.isEmpty() || RolloutPhase.isActive(rollout)) {
+            return "";
+        }
+        return "; the requested restart of %s has not happened%s"
+                .formatted(
+                        MessageText.abbreviate(names),
+                        RolloutPhase.restartPreflight(rollout)
+                                .filter(checks -> checks.step() == PreflightStep.FAILED)
+                                .map(checks -> ": " + checks.message())
+                                .orElse(""));
     }
 }

@@ -16,6 +16,7 @@ import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.Revision;
@@ -101,10 +102,12 @@ final class EditSequence {
     }
 
     private Optional<PreflightResult> check(String name) {
+        boolean isOfStable = Preflight.running(scenario.status()).orElseThrow().revision() != null;
         boolean isMistyped =
-                scenario.spec().masternodes().stream()
-                        .filter(pool -> pool.name().equals(name))
-                        .anyMatch(pool -> pool.labels().containsKey(MISTYPED));
+                !isOfStable
+                        && scenario.spec().masternodes().stream()
+                                .filter(pool -> pool.name().equals(name))
+                                .anyMatch(pool -> pool.labels().containsKey(MISTYPED));
         return Optional.of(
                 isMistyped
                         ? new PreflightResult.Failed("unknown setting")

@@ -139,6 +139,7 @@ final class RolloutProperties {
         if (step != RolloutStep.ROLLED_BACK
                 && scenario.rollout().step() == RolloutStep.ROLLED_BACK) {
             aRollbackEndsOnTheStableRevision();
+            aCoveredRestartIsServed();
         }
         assertThat(scenario.operator.violations()).isEmpty();
         return actions;
@@ -239,6 +240,23 @@ final class RolloutProperties {
                         .as("%s after the rollback", node.name)
                         .isEqualTo(stable);
             }
+        }
+    }
+
+    /** Only an abort gives a restart up. A request after the last check gets a retry of its own. */
+    private void aCoveredRestartIsServed() {
+        RolloutStatus rollout = scenario.rollout();
+        if (rollout.abortedAt() == null
+                && network.restartRequest().equals(rollout.restartRequest())) {
+            assertThat(network.nodes())
+                    .filteredOn(node ->
+                            network.isMember(node.name)
+                                    && isWanted(node.name)
+                                    && scenario.revisions.of(stable(), node.pool).isPresent())
+                    .filteredOn(node -> node.restartWanted)
+                    .extracting(node -> node.name)
+                    .as("masternodes that were not restarted by the end of the rollback")
+                    .isEmpty();
         }
     }
 
