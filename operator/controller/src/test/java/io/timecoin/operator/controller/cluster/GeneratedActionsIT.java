@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -13,8 +14,10 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -76,11 +79,12 @@ class GeneratedActionsIT {
                     cluster.await("at rest after " + done, status -> isAtRest(status, owner));
                 }
 
-                if (owner.retains()) {
+                if (owner.retains() && done.getLast() != RandomOwner.Action.DELETE_AN_OBJECT) {
                     assertThat(keysAndVolumes(cluster)).as("after %s", done).containsAll(retained);
                 }
                 if (!done.contains(RandomOwner.Action.HIBERNATE)
-                        && !done.contains(RandomOwner.Action.RECREATE)) {
+                        && !done.contains(RandomOwner.Action.RECREATE)
+                        && !owner.hasMeddled()) {
                     assertThat(cluster.nodes.stepsWithoutQuorum())
                             .as("after %s", done)
                             .isEqualTo(withoutQuorum);
@@ -89,6 +93,56 @@ class GeneratedActionsIT {
             owner.letItRun();
             assertRunsItsSpec(cluster, done);
         }
+    }
+
+    /** Every object is deleted and replaced in a phase, in an order that {@code -DfirstSequence=N} chooses. */
+    @ParameterizedTest
+    @MethodSource("phases")
+    void everyObjectReturnsOrTheStatusSaysWhatToDo(
+            List<RestingPhase> phases, ApiServer.Running server) {
+        Random random = new Random(Integer.getInteger("firstSequence", 1));
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.bootstrap(RestingPhase.YAML);
+            Mishaps mishaps = new Mishaps(cluster);
+            for (RestingPhase phase : phases) {
+                phase.enter(cluster);
+                List<String> revisions = revisions(cluster);
+                List<Runnable> all = new ArrayList<>();
+                for (Mishaps.Target target : Mishaps.Target.values()) {
+                    all.add(() -> mishaps.delete(target));
+                    all.add(() -> mishaps.replace(target));
+                }
+                Collections.shuffle(all, random);
+
+                all.forEach(Runnable::run);
+
+                phase.await(cluster);
+                assertThat(revisions(cluster)).as("in the phase %s", phase).isEqualTo(revisions);
+            }
+            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+            assertRunsItsSpec(cluster, List.of());
+            cluster.awaitCondition("VolumesMatch", "AsExpected");
+        }
+    }
+
+    /** The phases of one list share a network. {@code -Dphases=all}, as in {@code timenet test --all}, takes minutes. */
+    static Stream<List<RestingPhase>> phases() {
+        String wanted = System.getProperty("phases", RestingPhase.ROLLED_BACK.name());
+        return wanted.equals("all")
+                ? Stream.of(
+                        List.of(
+                                RestingPhase.IDLE,
+                                RestingPhase.WAVE,
+                                RestingPhase.ROLLED_BACK,
+                                RestingPhase.FAILED),
+                        List.of(RestingPhase.HOLD, RestingPhase.PAUSED, RestingPhase.HIBERNATED))
+                : Stream.of(List.of(RestingPhase.valueOf(wanted)));
+    }
+
+    private static List<String> revisions(TestCluster cluster) {
+        return cluster.all(StatefulSet.class).stream()
+                .map(set -> Labels.find(set, Labels.REVISION).orElseThrow())
+                .toList();
     }
 
     /** Chance rarely leads to a hold, so some sequences begin with one, and what matters in a hold is then likely. */

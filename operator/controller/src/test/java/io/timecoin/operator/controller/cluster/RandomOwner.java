@@ -2,13 +2,8 @@ package io.timecoin.operator.controller.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
@@ -18,6 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /** Does to a network what owners do, and keeps the manifest that they would have. */
 final class RandomOwner {
@@ -42,6 +38,7 @@ final class RandomOwner {
         REPAIR,
         BACK_UP,
         DELETE_AN_OBJECT,
+        REPLACE_AN_OBJECT,
         KILL_THE_OPERATOR,
         RECREATE
     }
@@ -54,6 +51,7 @@ final class RandomOwner {
     private int releases;
     private int edits;
     private boolean hasAborted;
+    private boolean hasMeddled;
     private Behaviour image = Behaviour.GOOD;
     private boolean retains;
 
@@ -91,7 +89,8 @@ final class RandomOwner {
             case REPAIR -> repair(!spec.has("hibernate"));
             case BACK_UP ->
                     spec.putObject("backup").put("schedule", "@daily").put("claimName", "backups");
-            case DELETE_AN_OBJECT -> deleteAnObject();
+            case DELETE_AN_OBJECT -> meddle(new Mishaps(cluster)::delete);
+            case REPLACE_AN_OBJECT -> meddle(new Mishaps(cluster)::replace);
             case KILL_THE_OPERATOR -> {
                 cluster.stopOperator();
                 cluster.startOperator();
@@ -107,7 +106,7 @@ final class RandomOwner {
         spec.put("hibernated", false);
         rollout.put("paused", false).put("promotion", "Automatic");
         repair(false);
-        if (image != Behaviour.GOOD || hasAborted) {
+        if (image != Behaviour.GOOD || hasAborted || hasMeddled) {
             release(Behaviour.GOOD);
         }
         apply();
@@ -152,23 +151,18 @@ final class RandomOwner {
         }
     }
 
-    /** One that the operator can make again. */
-    private void deleteAnObject() {
-        List<? extends HasMetadata> objects =
-                cluster
-                        .all(
-                                any(
-                                        List.of(
-                                                Service.class,
-                                                ConfigMap.class,
-                                                PodDisruptionBudget.class,
-                                                ControllerRevision.class)))
-                        .stream()
-                        .filter(object -> !object.getMetadata().getName().equals("testnet-genesis"))
-                        .toList();
-        if (!objects.isEmpty()) {
-            cluster.remove(any(objects));
+    /** Does nothing during a first start, which would create even a deleted key or volume anew. */
+    private void meddle(Consumer<Mishaps.Target> mishap) {
+        Mishaps.Target target = any(List.of(Mishaps.Target.values()));
+        if (cluster.status().stable() != null) {
+            hasMeddled = true;
+            mishap.accept(target);
         }
+    }
+
+    /** Whether an object was deleted or replaced, which may have stopped a voter. */
+    boolean hasMeddled() {
+        return hasMeddled;
     }
 
     /** Scripted nodes cannot begin another chain, so the data is retained. It returns with an image that starts. */

@@ -90,6 +90,7 @@ final class StatefulSetController implements AutoCloseable {
             sets.stream()
                     .filter(set -> !isSettled(set))
                     .flatMap(set -> Stream.ofNullable(client.resource(set).get()))
+                    .filter(set -> !masternode(set).isEmpty())
                     .forEach(this::follow);
             stopOthers(sets);
         } catch (KubernetesClientException e) {
