@@ -2,7 +2,6 @@ package io.timecoin.e2e.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
@@ -61,7 +60,7 @@ class UpgradeIT {
         startThePreviousRelease();
         SortedMap<String, String> pods = network.uids();
 
-        upgradeTheOperator(release);
+        new OperatorReleases(cluster, network).upgrade(release);
 
         assertThat(network.uids()).isEqualTo(pods);
 
@@ -92,43 +91,14 @@ class UpgradeIT {
     }
 
     private void startThePreviousRelease() {
-        PreviousRelease previous = PreviousRelease.require();
-        cluster.load(previous.archives());
-        cluster.installOperator(previous.checkout().resolve("manifests"));
-        awaitOperatorImage("time-operator:" + PreviousRelease.VERSION);
-        // Avoids this version's Java types, which write fields that the previous CRD lacks.
-        Path manifest = folder.resolve("network.yaml");
-        StateFiles.writeText(
-                manifest,
+        String yaml =
                 network.yaml("Delete")
-                        .replace(Images.NODE, PreviousRelease.NODE_IMAGE)
                         .replace(
                                 "blockInterval: 4s",
-                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s"));
-        cluster.kubectl("apply", "--server-side", "-f", manifest.toString());
-        network.awaitComplete();
+                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s");
+        new OperatorReleases(cluster, network).startOnPrevious(yaml, folder);
         assertThat(nodes())
                 .allSatisfy(node -> assertThat(node.commit()).startsWith(PreviousRelease.COMMIT));
-    }
-
-    private void upgradeTheOperator(CurrentRelease release) {
-        String manifests = release.dist().resolve("install.yaml").toString();
-        cluster.kubectl("apply", "--server-side", "--force-conflicts", "-f", manifests);
-        cluster.awaitOperator();
-        awaitOperatorImage(release.image("time-operator"));
-        network.patch("{\"spec\":{\"rollout\":{\"historyLimit\":5}}}");
-        network.await("seen by the new operator", network::isAboutSpec);
-        network.awaitComplete();
-    }
-
-    /** A terminating replica of another version may still be the leader. */
-    private void awaitOperatorImage(String image) {
-        Eventually.await(
-                "every replica of the operator to run " + image,
-                () ->
-                        cluster.operatorPods().stream()
-                                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                                .allMatch(image::equals));
     }
 
     private List<NodeStatus> nodes() {
