@@ -8,7 +8,6 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
@@ -52,32 +51,46 @@ final class LostMasternodes {
     /** Returns the masternodes that are down on the stable revision, and neither excused nor restarted by the wave. */
     static Stream<Masternode> downOnStable(ReconcileContext context) {
         List<String> excused = context.rollout().orElseThrow().excused();
-        List<String> restarted = restartedOnStable(context);
+        List<String> restarted = restartedByWave(context).map(Masternode::name).toList();
         return context.network().masternodes(context.network()::isDown).stream()
                 .filter(one -> isOnStable(context, one))
                 .filter(one -> !excused.contains(one.name()) && !restarted.contains(one.name()));
     }
 
-    /** Names the masternodes of the wave that have the stable revision, and may be gone because the wave has restarted them. */
-    static List<String> restartedOnStable(ReconcileContext context) {
-        if (context.active().isEmpty()) {
-            return List.of();
-        }
-        RolloutStatus rollout = context.current();
-        // The observed StatefulSets may not show the last assignments yet, which the wave awaits.
-        List<String> assigned = context.isBeingChecked() ? rollout.awaitedMasternodes() : List.of();
-        boolean isInherited = context.phase() instanceof RolloutPhase.BeforeWaves;
-        return context
-                .network()
-                .masternodes(
-                        one -> rollout.upgrading().contains(one.name()) && isOnStable(context, one))
-                .stream()
+    /** Names the gated masternodes of the wave that it has restarted, and that may not be back yet. */
+    static List<String> restarting(ReconcileContext context) {
+        return restartedByWave(context)
+                .filter(one -> !context.current().excused().contains(one.name()))
                 .filter(one ->
-                        isInherited
-                                || one.isAssigned(context.target().id())
-                                || assigned.contains(one.name()))
+                        one.isGone()
+                                || !context.network().isLive(one)
+                                || isJustAssigned(context, one))
                 .map(Masternode::name)
                 .toList();
+    }
+
+    /** Before the first wave, the listed masternodes are those that an interrupted wave has restarted. */
+    private static Stream<Masternode> restartedByWave(ReconcileContext context) {
+        if (context.active().isEmpty()) {
+            return Stream.empty();
+        }
+        RolloutStatus rollout = context.current();
+        String target = context.target().id();
+        return context
+                .network()
+                .masternodes(one -> rollout.upgrading().contains(one.name()))
+                .stream()
+                .filter(one ->
+                        rollout.wave() == 0
+                                || one.isAssigned(target)
+                                || (one.hasTemplateOf(target) && context.hasNewRestartRequest())
+                                || isJustAssigned(context, one));
+    }
+
+    /** The observed StatefulSets may not show the last assignments yet, which the wave awaits. */
+    private static boolean isJustAssigned(ReconcileContext context, Masternode masternode) {
+        return context.isBeingChecked()
+                && context.current().awaitedMasternodes().contains(masternode.name());
     }
 
     /** A dead host is known as such only after a while, in which a wave may assign its masternode the change. */
@@ -98,7 +111,7 @@ final class LostMasternodes {
                                         .isPresent());
     }
 
-    private static boolean isOnStable(ReconcileContext context, Masternode masternode) {
+    static boolean isOnStable(ReconcileContext context, Masternode masternode) {
         return context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
     }
 

@@ -12,7 +12,6 @@ import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
-import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -116,13 +115,13 @@ final class RemovalPrecedence {
         Network network = context.network();
         RolloutStatus rollout = context.current();
         RolloutScope scope = Scopes.current(context);
-        boolean isBeforeWaves = context.phase() instanceof RolloutPhase.BeforeWaves;
+
         Predicate<Masternode> isTouched =
                 one ->
                         scope.runsChange(one)
                                 || network.liveness(one) == NodeLiveness.RESTARTING
                                 || (rollout.upgrading().contains(one.name())
-                                        && (isBeforeWaves || one.isAssigned(scope.target())));
+                                        && (rollout.wave() == 0 || one.isAssigned(scope.target())));
         return context.isBeingChecked()
                 || network
                         .masternodes(Scopes.gated(context, scope.target()).and(isTouched))

@@ -71,7 +71,11 @@ final class RestartRequests {
         }
         List<String> pools = requested.stream().map(Masternode::pool).distinct().toList();
         List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
-        return Step.of(context, state -> state.rollBack(down).restartOnStable(pools))
+        return Step.of(
+                        context,
+                        state ->
+                                state.rollBack(down, LostMasternodes.restarting(context))
+                                        .restartOnStable(pools))
                 .emit(
                         EventReason.ROLLOUT_STARTED,
                         "the requested restart of %s follows on the stable revision of %s"

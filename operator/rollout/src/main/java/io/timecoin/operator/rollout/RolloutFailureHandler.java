@@ -107,6 +107,6 @@ final class RolloutFailureHandler {
     /** Turns the last rollout into a rollback. It need not touch those on the stable revision, so it does not wait for them. */
     static Step beginRollback(ReconcileContext context) {
         List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
-        return Step.of(context, state -> state.rollBack(down));
+        return Step.of(context, state -> state.rollBack(down, LostMasternodes.restarting(context)));
     }
 }

@@ -6,18 +6,15 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Move;
-import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
@@ -91,10 +88,7 @@ final class RolloutStart {
                         .filter(mayBeExcused)
                         .map(Masternode::name)
                         .toList();
-        List<String> restarting =
-                LostMasternodes.restartedOnStable(context).stream()
-                        .filter(name -> !excused.contains(name))
-                        .toList();
+        List<String> restarting = LostMasternodes.restarting(context);
         Step begun = Step.of(context, state -> state.begin(excused, restarting));
         return KnownRules.refusal(context.input().previous(), context.input().desired().image())
                 .map(refusal -> begun.to(new Move.Fail(refusal)))
@@ -116,26 +110,7 @@ final class RolloutStart {
     private static Step beginWaves(ReconcileContext context) {
         return Step.of(context, state -> state.chooseStrategy(strategy(context)))
                 .then(RolloutStart::announce)
-                .then(RolloutStart::firstWave);
-    }
-
-    /** Masternodes that a superseded wave has restarted, and that are not back yet, are gated before any other restarts. */
-    private static Step firstWave(ReconcileContext context) {
-        Network network = context.network();
-        List<String> restarting =
-                network.masternodes(one -> one.isGone() || !network.isLive(one)).stream()
-                        .map(Masternode::name)
-                        .filter(context.current().upgrading()::contains)
-                        .toList();
-        if (restarting.isEmpty() || context.current().strategy() == RolloutStrategy.ALL_AT_ONCE) {
-            return Step.of(context, RolloutState::endWave).to(new Move.NextWave());
-        }
-        int planned = Planner.plan(network, Scopes.current(context), context.limits()).size();
-        return Step.of(context, state -> state.startWave(restarting, planned + 1))
-                .then(ProgressDeadline::start)
-                .waitFor(
-                        new Obstacle(
-                                "restart of " + MessageText.abbreviate(restarting), restarting));
+                .to(new Move.NextWave());
     }
 
     /** The strategy of a rollout that begins now. */

@@ -10,6 +10,10 @@ import java.util.Set;
 /** One masternode of a {@link FakeNetwork}: a process that restarts in virtual time. */
 final class FakeNode {
     static final Duration START_TIME = Duration.ofMillis(1_200);
+
+    /** Long enough for several reconciles to find no container. */
+    private static final Duration POD_START_TIME = Duration.ofSeconds(7);
+
     static final Duration BACK_OFF = Duration.ofSeconds(2);
 
     final String name;
@@ -74,7 +78,7 @@ final class FakeNode {
         instances++;
         running = assigned;
         startedAt = now;
-        upAt = now.plus(START_TIME);
+        upAt = now.plus(isPod ? POD_START_TIME : START_TIME);
         missedSlots = 0;
         heightAtStart = height;
     }

@@ -28,4 +28,11 @@ class GeneratedEditsTest {
     void theyHoldForSequencesThatFoundAFault(int seed) {
         new EditSequence(seed).run(false);
     }
+
+    /** In each, a masternode that an interrupted wave had restarted was called lost. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 43, 263, 333})
+    void theyHoldForSequencesWithClusterEventsThatFoundAFault(int seed) {
+        new EditSequence(seed).run(true);
+    }
 }
