@@ -18,12 +18,12 @@ metadata:
 spec:
   ingress:
   - ports:
-    - port: "p2p"
+    - port: 24100
       protocol: "TCP"
   - from:
     - namespaceSelector: {}
     ports:
-    - port: "rpc"
+    - port: 24101
       protocol: "TCP"
   podSelector:
     matchLabels:

@@ -9,7 +9,6 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
 import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +26,8 @@ public final class NetworkPolicies {
             return Optional.empty();
         }
         String name = network.getMetadata().getName();
+        // By number, because OVN-Kubernetes (OpenShift) does not support named ports.
+        Ports ports = Ports.of(network.getSpec().chain().network());
         return Optional.of(
                 new NetworkPolicyBuilder()
                         .withMetadata(Metadata.owned(network, name))
@@ -38,14 +39,14 @@ public final class NetworkPolicies {
                         .addNewIngress()
                         .addNewPort()
                         .withProtocol("TCP")
-                        .withPort(new IntOrString(Ports.P2P))
+                        .withPort(new IntOrString(ports.p2p()))
                         .endPort()
                         .endIngress()
                         .addNewIngress()
                         .withFrom(rpcSources(network.getSpec().rpc().service()))
                         .addNewPort()
                         .withProtocol("TCP")
-                        .withPort(new IntOrString(Names.RPC_PORT))
+                        .withPort(new IntOrString(ports.rpc()))
                         .endPort()
                         .endIngress()
                         .endSpec()

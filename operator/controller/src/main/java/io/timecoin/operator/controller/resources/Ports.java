@@ -6,7 +6,7 @@ import io.timecoin.operator.platform.GenesisFile;
 
 /** Holds a node's P2P and RPC ports (run-locally.md). */
 public record Ports(int p2p, int rpc) {
-    /** Name of the peer-to-peer port in Pods, Services and policies. */
+    /** Name of the peer-to-peer port in Pods and Services. */
     public static final String P2P = "p2p";
 
     public static Ports of(ChainNetwork network) {
