@@ -10,16 +10,26 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.timecoin.operator.controller.resources.Reloader;
 import io.timecoin.operator.platform.kubernetes.Inheritance;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Adds {@code spec.inheritedMetadata} to desired objects and to their templates, but never to selectors. */
+/** Adds {@code spec.inheritedMetadata} to desired objects and to their templates, but never to selectors. Jobs get none of Reloader's annotations. */
 record InheritingObjects(Inheritance inheritance) {
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
 
     /** Returns a copy of the object as it is to be written, given its live counterpart, if it has one. */
     <T extends HasMetadata> T of(T desired, Optional<? extends HasMetadata> live) {
+        InheritingObjects applicable =
+                desired instanceof Job || desired instanceof CronJob
+                        ? new InheritingObjects(
+                                inheritance.withoutAnnotations(Reloader::isAnnotation))
+                        : this;
+        return applicable.copyOf(desired, live);
+    }
+
+    private <T extends HasMetadata> T copyOf(T desired, Optional<? extends HasMetadata> live) {
         T copy = KUBERNETES.clone(desired);
         copy.setMetadata(inheritance.addTo(copy.getMetadata()));
         switch (copy) {

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -28,6 +29,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.resources.Metadata;
 import io.timecoin.operator.controller.resources.NodeContainer;
+import io.timecoin.operator.controller.resources.Reloader;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
@@ -41,6 +43,11 @@ import java.util.TreeMap;
  */
 record ConsoleObjects(TimeNetwork network, Service owner) {
     private static final String PORT = "http";
+
+    /** As for the operator, whose image this is: on a busy host, it can take a minute to start and seconds to answer. */
+    private static final int STARTUP_SECONDS = 300;
+
+    private static final int PROBE_TIMEOUT_SECONDS = 5;
 
     /** Without it, an emptyDir keeps the cluster autoscaler from removing the Pod's host. */
     private static final String EVICTABLE_VOLUMES =
@@ -84,12 +91,15 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
     Secret credentials(Map<String, String> entries) {
         Map<String, String> data = new TreeMap<>(entries);
         data.replaceAll((_, text) -> SecretEntries.encode(text));
-        return new SecretBuilder().withMetadata(metadata()).withData(data).build();
+        return new SecretBuilder()
+                .withMetadata(Reloader.ignored(metadata()))
+                .withData(data)
+                .build();
     }
 
     /** Builds the ConfigMap for a {@link ConsoleRequest}, the only object that the console may modify. */
     ConfigMap requests() {
-        return new ConfigMapBuilder().withMetadata(metadata()).build();
+        return new ConfigMapBuilder().withMetadata(Reloader.ignored(metadata())).build();
     }
 
     ServiceAccount account() {
@@ -202,6 +212,12 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .withPort(new IntOrString(PORT))
                 .endTcpSocket()
                 .endReadinessProbe()
+                .withStartupProbe(
+                        servesFiles()
+                                .withPeriodSeconds(1)
+                                .withFailureThreshold(STARTUP_SECONDS)
+                                .build())
+                .withLivenessProbe(servesFiles().build())
                 .withResources(resources)
                 .withSecurityContext(
                         NodeContainer.restrictedSecurityContext()
@@ -212,5 +228,15 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .withMountPath("/tmp")
                 .endVolumeMount()
                 .build();
+    }
+
+    /** A static file needs neither the API server nor a masternode, whose outage no restart would end. */
+    private static ProbeBuilder servesFiles() {
+        return new ProbeBuilder()
+                .withNewHttpGet()
+                .withPath("/files/index.html")
+                .withPort(new IntOrString(PORT))
+                .endHttpGet()
+                .withTimeoutSeconds(PROBE_TIMEOUT_SECONDS);
     }
 }

@@ -19,8 +19,10 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.DesiredObject;
 import io.timecoin.operator.controller.resources.Metadata;
 import io.timecoin.operator.controller.resources.NodeContainer;
+import io.timecoin.operator.controller.resources.Reloader;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -123,7 +125,7 @@ final class NodeJobs {
 
     /**
      * Starts a template that runs one container once. It keeps the pool's custom labels but drops the network's, so that
-     * no Service or budget selects the Pod.
+     * no Service or budget selects the Pod. It also drops Reloader's annotations.
      *
      * @param name the node's name, which it reads from a label
      */
@@ -132,9 +134,13 @@ final class NodeJobs {
         Map<String, String> labels = new TreeMap<>(masternode.getMetadata().getLabels());
         labels.keySet().removeAll(MASTERNODE_LABELS);
         labels.put(Labels.MASTERNODE, name);
+        Map<String, String> annotations =
+                new LinkedHashMap<>(masternode.getMetadata().getAnnotations());
+        annotations.keySet().removeIf(Reloader::isAnnotation);
         return new PodTemplateSpecBuilder(masternode)
                 .editMetadata()
                 .withLabels(labels)
+                .withAnnotations(annotations)
                 .endMetadata()
                 .editSpec()
                 .withRestartPolicy("Never")

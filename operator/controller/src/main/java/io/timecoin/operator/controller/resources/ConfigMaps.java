@@ -54,7 +54,7 @@ public final class ConfigMaps {
                         .map(masternode -> NodeId.of(masternode.key()).toHex())
                         .toList();
         return new ConfigMapBuilder()
-                .withMetadata(Metadata.owned(network, names.peers()))
+                .withMetadata(Reloader.ignored(Metadata.owned(network, names.peers())))
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(
                         EndorsementList.FILE,

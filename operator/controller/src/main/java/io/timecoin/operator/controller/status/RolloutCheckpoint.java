@@ -12,7 +12,7 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.Metadata;
-import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.controller.resources.Reloader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,11 +87,7 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
 
     private ConfigMap resource(TimeNetworkStatus saved) {
         return new ConfigMapBuilder()
-                .withMetadata(
-                        Metadata.owned(
-                                network,
-                                cluster.names().rollouts(),
-                                Labels.ofNetwork(network.getMetadata().getName())))
+                .withMetadata(Reloader.ignored(Metadata.owned(network, cluster.names().rollouts())))
                 .withData(Map.of(FILE, JSON.asJson(saved)))
                 .build();
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InheritingObjectsTest {
@@ -41,6 +42,35 @@ class InheritingObjectsTest {
                 .allMatch(metadata -> metadata.at("/labels/team").asText().equals("pay"));
         assertThat(written.findValues("selector"))
                 .noneMatch(one -> one.toString().contains("team"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    apiVersion: apps/v1, kind: StatefulSet, spec: {template: {metadata: {name: a}}, volumeClaimTemplates: [{metadata: {name: a}}]} | true
+                    apiVersion: batch/v1, kind: Job, spec: {template: {metadata: {name: a}}} | false
+                    apiVersion: batch/v1, kind: CronJob, spec: {jobTemplate: {spec: {template: {metadata: {name: a}}}}} | false
+                    """)
+    void reloaderSeesMasternodesButNoJobs(String fields, boolean isSeen) {
+        Map<String, String> annotations =
+                Map.of(
+                        "reloader.stakater.com/auto", "true",
+                        "secret.reloader.stakater.com/reload", "mine",
+                        "cost-center", "7");
+        InheritingObjects objects =
+                new InheritingObjects(
+                        new Inheritance(new InheritedMetadata(Map.of(), annotations)));
+        KubernetesSerialization yaml = new KubernetesSerialization();
+        HasMetadata desired = yaml.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
+
+        JsonNode written = yaml.convertValue(objects.of(desired, Optional.empty()), JsonNode.class);
+
+        assertThat(written.findValues("metadata"))
+                .map(metadata -> metadata.path("annotations"))
+                .allMatch(inherited -> inherited.has("cost-center"))
+                .allMatch(inherited -> inherited.toString().contains("reloader") == isSeen);
     }
 
     @Test

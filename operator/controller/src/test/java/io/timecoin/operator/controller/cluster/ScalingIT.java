@@ -151,6 +151,12 @@ class ScalingIT {
                                     .getData()
                                     .toString())
                     .contains(address);
+            assertThat(
+                            cluster.find(ConfigMap.class, "testnet-rollouts")
+                                    .orElseThrow()
+                                    .getMetadata()
+                                    .getAnnotations())
+                    .containsEntry("reloader.stakater.com/ignore", "true");
         }
     }
 

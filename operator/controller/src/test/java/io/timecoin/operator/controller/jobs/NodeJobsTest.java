@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeJobsTest {
     @Test
-    void backupPodsHaveTheLabelsAndAnnotationsOfThePoolAndNoServiceSelectsThem() {
+    void backupPodsHaveTheLabelsAndAnnotationsOfThePoolAndNeitherServicesNorReloaderSelectThem() {
         TimeNetwork network =
                 TimeNetworkCodec.parse(
                         """
@@ -25,7 +25,7 @@ class NodeJobsTest {
                         spec:
                           image: time-node:1.0.0
                           chain: {network: Testnet}
-                          masternodes: [{name: gold, tier: Gold, labels: {team: pay}, annotations: {cost-center: "7"}}]
+                          masternodes: [{name: gold, tier: Gold, labels: {team: pay}, annotations: {cost-center: "7", reloader.stakater.com/auto: "true"}}]
                         """);
         PodTemplateSpec pool = RevisionContent.of(network).pools().sequencedValues().getFirst();
 
@@ -34,6 +34,8 @@ class NodeJobsTest {
 
         ObjectMeta pod = backups.getSpec().getJobTemplate().getSpec().getTemplate().getMetadata();
         assertThat(pod.getLabels()).isEqualTo(Map.of("team", "pay", Labels.MASTERNODE, "backup"));
-        assertThat(pod.getAnnotations()).containsEntry("cost-center", "7");
+        assertThat(pod.getAnnotations())
+                .containsEntry("cost-center", "7")
+                .doesNotContainKey("reloader.stakater.com/auto");
     }
 }

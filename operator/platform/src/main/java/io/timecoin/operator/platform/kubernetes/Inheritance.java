@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +30,13 @@ public record Inheritance(InheritedMetadata inherited) {
         return new Inheritance(
                 Objects.requireNonNullElse(
                         network.getSpec().inheritedMetadata(), InheritedMetadata.NONE));
+    }
+
+    /** Returns the same, without the annotations whose keys match. */
+    public Inheritance withoutAnnotations(Predicate<String> keys) {
+        Map<String, String> annotations = new TreeMap<>(inherited.annotations());
+        annotations.keySet().removeIf(keys);
+        return new Inheritance(new InheritedMetadata(inherited.labels(), annotations));
     }
 
     /** Returns the metadata of a new object with the inherited entries. Its own take precedence. */
