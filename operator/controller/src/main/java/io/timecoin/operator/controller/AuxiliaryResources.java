@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -14,6 +15,7 @@ import io.timecoin.operator.controller.observe.Placement;
 import io.timecoin.operator.controller.resources.NodeEnvironment;
 import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.controller.storage.StorageClasses;
+import io.timecoin.operator.controller.storage.UnboundClaims;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.PlaceholderAddress;
@@ -39,6 +41,7 @@ record AuxiliaryResources(
             Set.of(
                     ConditionReason.VOLUME_GROWTH_REFUSED,
                     ConditionReason.VOLUME_LOST,
+                    ConditionReason.STORAGE_CLASS_MISSING,
                     ConditionReason.RECLAIM_REFUSED,
                     ConditionReason.VARIABLE_IGNORED,
                     ConditionReason.PLACEHOLDER_ADDRESS,
@@ -56,7 +59,7 @@ record AuxiliaryResources(
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
         volumes.markVolumes();
         ConditionResult growth = new VolumeExpansion(network, cluster, applier, classes).expand();
-        results.add(volumes.find().or(this::reclaimRefusal).orElse(growth));
+        results.add(volumes.find().or(this::reclaimRefusal).or(this::unboundClaims).orElse(growth));
         NodeEnvironment.ignored(network).ifPresent(results::add);
         PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
         Optional<RevisionContent> stable =
@@ -86,6 +89,11 @@ record AuxiliaryResources(
     /** Whether a condition needs manual action, and therefore a Warning event. */
     static boolean needsManualAction(ConditionResult result) {
         return WARNING_REASONS.contains(result.reason());
+    }
+
+    private Optional<ConditionResult> unboundClaims() {
+        return UnboundClaims.condition(
+                cluster.all(PersistentVolumeClaim.class), operator.clock().instant());
     }
 
     private ScheduledBackups backups() {

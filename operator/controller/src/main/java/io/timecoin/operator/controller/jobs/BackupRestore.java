@@ -13,6 +13,7 @@ import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.storage.UnboundClaims;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
@@ -132,10 +133,18 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         String cause =
                 applier.read(Job.class, waiting.getFirst())
                         .flatMap(job -> JobOutcome.obstacle(applier, job, applier.podsOf(job)))
+                        .map(obstacle ->
+                                missingClass(left.getFirst())
+                                        .map(why -> obstacle + "; " + why)
+                                        .orElse(obstacle))
                         .map(text -> "; " + text)
                         .orElse("");
         return "%d of %d masternodes are restored, waiting for Jobs: %s%s"
                 .formatted(total - left.size(), total, MessageText.abbreviate(waiting), cause);
+    }
+
+    private Optional<String> missingClass(StatefulSet set) {
+        return UnboundClaims.explain(applier.read(claim(set)).stream().toList());
     }
 
     private void restoreFromStore(

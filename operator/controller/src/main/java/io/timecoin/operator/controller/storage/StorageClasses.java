@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * skips the checks that depend on them.
  */
 public final class StorageClasses {
-    private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
+    static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})");
     private static final int FS_GROUP_SINCE_MINOR = 32;

@@ -8,12 +8,20 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
+import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.status.RepairStatus;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.controller.StubApi;
 import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.resources.MasternodeIdentity;
+import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.resources.RevisionContent;
+import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import java.io.IOException;
@@ -123,6 +131,39 @@ class JobCleanupTest {
 
         assertThat(api.writes("PATCH pods")).hasSize(1);
         assertThat(api.writes("DELETE jobs/testnet-gold-0-restore")).hasSize(isRefused ? 1 : 0);
+    }
+
+    @Test
+    void aRestoreWhoseClaimGetsNoClassSaysWhatToDo() throws Exception {
+        Applier applier = api.applier("restore: {claimName: backups, rewind: true}");
+        TimeNetwork network = applier.network();
+        BackupRestore restore =
+                new BackupRestore(
+                        network, Objects.requireNonNull(network.getSpec().restore()), applier);
+        StatefulSet set =
+                MasternodeStatefulSet.of(
+                        network,
+                        new MasternodeIdentity(
+                                "gold-0", "gold", Tier.GOLD, PublicKey.fromHex("ab".repeat(32))),
+                        RevisionContent.of(network),
+                        new VolumeClaim(
+                                "1Gi", null, VolumeClaim.READ_WRITE_ONCE, ReclaimPolicy.DELETE),
+                        "00ff",
+                        false);
+        api.add(PersistentVolumeClaim.class, "metadata: {name: backups}\nspec: {}");
+        api.add(
+                PersistentVolumeClaim.class,
+                "metadata: {name: data-testnet-gold-0-0, annotations: {time-coin.io/restored: 'false'}}\nspec: {}");
+        Job job = new RestoreJobs(network, restore.spec()).direct(set);
+        job.getSpec().setTemplate(NodeJobs.withHash(job.getSpec().getTemplate()));
+        job.getMetadata().setUid("job");
+        api.add(Job.class, new KubernetesSerialization().asYaml(job));
+        api.add(
+                Pod.class,
+                "metadata: {name: restore}\nspec: {}\nstatus: {phase: Pending, conditions: [{reason: Unschedulable, message: unbound claims}]}");
+
+        assertThat(restore.reconcile(List.of(set), Optional.empty()).orElseThrow())
+                .contains("unbound claims; the cluster has no default StorageClass");
     }
 
     private StatefulSet addStatefulSet(String masternode) {
