@@ -98,6 +98,7 @@ public final class Preflight {
         for (String pool : running.pools()) {
             switch (results.get(pool)) {
                 case null -> pending.add(pool);
+                case PreflightResult.Delayed _ -> pending.add(pool);
                 case PreflightResult.Passed() -> {}
                 case PreflightResult.Skipped(String reason) ->
                         skipped.add("pool " + pool + ": " + reason);
@@ -114,9 +115,7 @@ public final class Preflight {
         if (!pending.isEmpty() && context.now().isBefore(running.since().plus(TIMEOUT))) {
             return Step.of(context).waitFor(checkOf(pending));
         }
-        pending.forEach(pool ->
-                skipped.add(
-                        "pool %s: no result within %s".formatted(pool, MessageText.of(TIMEOUT))));
+        pending.forEach(pool -> skipped.add(timedOut(pool, results)));
         if (!skipped.isEmpty()) {
             return skip(context, skipped.getFirst());
         }
@@ -127,6 +126,14 @@ public final class Preflight {
                                 .formatted(
                                         context.target().image(),
                                         MessageText.abbreviate(running.pools())));
+    }
+
+    private static String timedOut(String pool, Map<String, PreflightResult> results) {
+        String cause =
+                results.get(pool) instanceof PreflightResult.Delayed(String reason)
+                        ? ": " + reason
+                        : "";
+        return "pool %s: no result within %s%s".formatted(pool, MessageText.of(TIMEOUT), cause);
     }
 
     static Obstacle checkOf(List<String> pools) {

@@ -47,7 +47,7 @@ public record PreflightChecks(
         }
     }
 
-    /** Starts the checks that the stored status waits for, and returns the results of those that have ended, by pool. */
+    /** Starts the checks that the stored status waits for, and returns the results of those that have ended or are delayed, by pool. */
     public Map<String, PreflightResult> run(TimeNetworkStatus stored) {
         return Attempt.runningIn(stored).map(this::run).orElse(Map.of());
     }

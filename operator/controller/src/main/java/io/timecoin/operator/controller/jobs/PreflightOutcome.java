@@ -27,7 +27,7 @@ final class PreflightOutcome {
 
     private PreflightOutcome() {}
 
-    /** Returns the result of the check in this Pod; empty while it may still come. */
+    /** Returns the result of the check in this Pod; empty while the Pod starts or runs. */
     static Optional<PreflightResult> of(Pod pod) {
         Optional<ContainerState> state =
                 pod.getStatus().getContainerStatuses().stream()
@@ -43,7 +43,10 @@ final class PreflightOutcome {
                 .or(() ->
                         waiting.filter(PreflightOutcome::lacksImage)
                                 .map(known -> notFound(pod, known)))
-                .or(() -> obstacle(pod).map(PreflightResult.Skipped::new));
+                .or(() -> obstacle(pod).map(PreflightResult.Skipped::new))
+                .or(() ->
+                        PodScheduling.unschedulable(List.of(pod))
+                                .map(PreflightResult.Delayed::new));
     }
 
     private static PreflightResult resultOf(Pod pod, ContainerStateTerminated ended) {
@@ -73,7 +76,6 @@ final class PreflightOutcome {
     private static Optional<String> obstacle(Pod pod) {
         List<Pod> pods = List.of(pod);
         return JobOutcome.startFailure(pods)
-                .or(() -> PodScheduling.unschedulable(pods))
                 .or(() ->
                         JobOutcome.failure(pods).filter(_ -> JobOutcome.isInPhase(pod, "Failed")));
     }

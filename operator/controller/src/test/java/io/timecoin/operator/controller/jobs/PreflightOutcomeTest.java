@@ -42,11 +42,11 @@ class PreflightOutcomeTest {
             textBlock =
                     """
                     phase: Pending | none
-                    phase: Pending, conditions: [{reason: Unschedulable, message: no host}] | Skipped[reason=Pod check is unschedulable: no host]
+                    phase: Pending, conditions: [{reason: Unschedulable, message: no host}] | Delayed[reason=Pod check is unschedulable: no host]
                     phase: Failed, message: evicted | Skipped[reason=evicted]
                     phase: Pending, initContainerStatuses: [{name: mesh, state: {waiting: {reason: ErrImageNeverPull}}}] | Skipped[reason=container mesh
                     """)
-    void aPodThatCannotRunTheCheckSkipsIt(String status, String result) {
+    void aPodThatCannotRunTheCheckSkipsItUnlessItOnlyLacksAHost(String status, String result) {
         assertThat(resultOf(status)).startsWith(result);
     }
 

@@ -18,4 +18,11 @@ public sealed interface PreflightResult {
      * @param reason one line
      */
     record Skipped(String reason) implements PreflightResult {}
+
+    /**
+     * The check cannot start yet, for a cause that may pass, such as a host that an autoscaler has yet to add.
+     *
+     * @param reason one line, which explains the skip if the preflight times out
+     */
+    record Delayed(String reason) implements PreflightResult {}
 }

@@ -18,6 +18,7 @@ class PreflightTest {
     private static final String NEW = "time-node:1.1.0";
     private static final PreflightResult REFUSED =
             new PreflightResult.Failed("p2p.encryption: no such value");
+    private static final PreflightResult NO_HOST = new PreflightResult.Delayed("Insufficient cpu");
 
     @Test
     void aRefusedSettingEndsTheRolloutAtOnceWithNoRestart() {
@@ -66,6 +67,29 @@ class PreflightTest {
                 .singleElement()
                 .asString()
                 .contains("no result within 2m");
+    }
+
+    @Test
+    void aCheckThatGetsItsHostLateStillRefusesTheChange() {
+        Scenario scenario = checkedBy(Optional.of(NO_HOST));
+
+        mistype(scenario).run(Duration.ofSeconds(110));
+        scenario.operator.runPreflights(_ -> Optional.of(REFUSED));
+        scenario.runUntil(RolloutStep.ROLLED_BACK);
+
+        assertThat(scenario.network.names()).allMatch(name -> scenario.network.starts(name) == 1);
+    }
+
+    @Test
+    void aCheckThatNeverGetsAHostIsSkippedWithTheSchedulersReason() {
+        Scenario scenario = checkedBy(Optional.of(NO_HOST));
+
+        mistype(scenario).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED))
+                .singleElement()
+                .asString()
+                .endsWith("pool free: no result within 2m0s: Insufficient cpu");
     }
 
     @Test
