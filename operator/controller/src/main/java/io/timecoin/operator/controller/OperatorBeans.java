@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RuntimeInfo;
-import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
-import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.timecoin.operator.controller.console.OperatorImageLookup;
@@ -27,9 +25,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Set;
-import java.util.UUID;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -42,35 +38,27 @@ final class OperatorBeans {
     private static final String NAMESPACES =
             "quarkus.operator-sdk.controllers.timenetwork.namespaces";
 
-    /** Name of the leader election Lease. */
-    private static final String LEASE = "time-operator";
+    @Produces
+    @Singleton
+    Leadership leadership() {
+        return Leadership.ofProcess();
+    }
 
     /**
-     * How long a standby replica waits for a lost leader. Masternodes run without the operator, and with the usual 15
-     * seconds, Lease traffic dominated an idle operator's API requests.
-     */
-    private static final Duration LEASE_DURATION = Duration.ofSeconds(24);
-
-    /** A leader exits if it cannot renew the Lease within this time. */
-    private static final Duration RENEW_DEADLINE = Duration.ofSeconds(18);
-
-    /** How often the leader renews the Lease (twice within the deadline) and a standby replica polls it. */
-    private static final Duration RETRY_PERIOD = Duration.ofSeconds(8);
-
-    /**
-     * Replaces the extension's client, in order to count API requests. TLS uses a native provider, because each watch
+     * Replaces the extension's client, in order to count API requests and see renewals of the Lease. TLS uses a native provider, because each watch
      * has a connection and the JDK's cryptography is slow until it is JIT-compiled.
      */
     @Produces
     @Singleton
-    KubernetesClient client(Config config, MeterRegistry registry) {
+    KubernetesClient client(Config config, MeterRegistry registry, Leadership leadership) {
         AmazonCorrettoCryptoProvider.install();
         return new KubernetesClientBuilder()
                 .withKubernetesSerialization(TolerantJson.serialization())
                 .withConfig(config)
                 .withHttpClientBuilderConsumer(http ->
                         http.addOrReplaceInterceptor(
-                                ApiRequestMetrics.REQUESTS, new ApiRequestMetrics(registry)))
+                                        ApiRequestMetrics.REQUESTS, new ApiRequestMetrics(registry))
+                                .addOrReplaceInterceptor("lease", leadership.interceptor()))
                 .build();
     }
 
@@ -123,13 +111,14 @@ final class OperatorBeans {
             OperatorContext context,
             MeterRegistry registry,
             WatchedNamespaces namespaces,
-            LeaseLoss loss) {
+            Leadership leadership) {
         Operator operator =
                 new Operator(settings ->
                         settings.withKubernetesClient(client)
                                 .withCloseClientOnStop(false)
                                 .withMetrics(new ReconcileMetrics(registry, context.metrics()))
-                                .withLeaderElectionConfiguration(leaderElection(client, loss)));
+                                .withLeaderElectionConfiguration(
+                                        leadership.election(client.getNamespace())));
         operator.register(
                 new TimeNetworkReconciler(context),
                 controller -> controller.settingNamespaces(namespaces.watched()));
@@ -148,18 +137,5 @@ final class OperatorBeans {
                     .status(runtime.isStarted() && runtime.allEventSourcesAreHealthy())
                     .build();
         };
-    }
-
-    /** The Lease is in the replica's own namespace. A leader that loses it exits, and restarts as a follower. */
-    private static LeaderElectionConfiguration leaderElection(
-            KubernetesClient client, LeaseLoss loss) {
-        return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(LEASE)
-                .withLeaseNamespace(client.getNamespace())
-                .withLeaseDuration(LEASE_DURATION)
-                .withRenewDeadline(RENEW_DEADLINE)
-                .withRetryPeriod(RETRY_PERIOD)
-                .withIdentity(UUID.randomUUID().toString())
-                .withLeaderCallbacks(loss.callbacks())
-                .build();
     }
 }

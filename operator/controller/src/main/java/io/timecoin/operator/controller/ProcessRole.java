@@ -17,18 +17,18 @@ import java.util.Optional;
 final class ProcessRole {
     private final Provider<Operator> operator;
     private final Provider<WatchedNamespaces> namespaces;
-    private final LeaseLoss leaseLoss;
+    private final Leadership leadership;
     private final KubernetesClient client;
     private Runnable stop = () -> {};
 
     ProcessRole(
             Provider<Operator> operator,
             Provider<WatchedNamespaces> namespaces,
-            LeaseLoss leaseLoss,
+            Leadership leadership,
             KubernetesClient client) {
         this.operator = operator;
         this.namespaces = namespaces;
-        this.leaseLoss = leaseLoss;
+        this.leadership = leadership;
         this.client = client;
     }
 
@@ -42,7 +42,7 @@ final class ProcessRole {
             WatchedNamespaces watched = namespaces.get();
             stop =
                     () -> {
-                        leaseLoss.expectRelease();
+                        leadership.expectShutdown();
                         watched.close();
                         started.stop();
                     };
