@@ -27,12 +27,12 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
     private static final List<String> PROGRAMS =
             List.of(Distribution.REPOSITORY, ContainerBuild.OPERATOR, TestnetLayout.REPOSITORY);
 
-    /** Logs in to the registry and pulls the base image, so that either fails before minutes of packaging. */
+    /** Checks each repository of the registry and pulls the base image, so that either fails before minutes of packaging. */
     void prepare(List<Architecture> processors) throws IOException {
         ContainerBuild build = ContainerBuild.on(context);
         try {
             if (registry.isPresent()) {
-                index(Distribution.REPOSITORY, processors).requireRegistry();
+                PROGRAMS.forEach(program -> index(program, processors).requireRegistry());
             }
             for (Architecture architecture : processors) {
                 context.terminal()

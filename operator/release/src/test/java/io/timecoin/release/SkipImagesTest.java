@@ -24,14 +24,18 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** A release needs no registry with --skip-images, and without that flag fails before it packages anything. */
 class SkipImagesTest {
     private static final String PACKAGE = "time.tar.gz";
+    private static final int REQUEST_BYTES = 200;
     private static final int CLOSE_TIMEOUT_MILLIS = 1_000;
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -107,7 +111,7 @@ class SkipImagesTest {
     void aBaseImageThatItsRegistryLacksIsRefusedFirst() throws IOException {
         try (ExecutorService server = Executors.newVirtualThreadPerTaskExecutor();
                 ServerSocket empty = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            Future<?> _ = server.submit(() -> answerNotFound(empty, server));
+            Future<?> _ = server.submit(() -> serve(empty, server, _ -> "404 Not Found"));
             String base = "127.0.0.1:" + empty.getLocalPort() + "/java:25";
 
             assertRefused(release("--base", base), "cannot pull the base image " + base);
@@ -115,18 +119,52 @@ class SkipImagesTest {
         }
     }
 
-    /** Responds without waiting for a request line, so that a TLS attempt fails immediately. Runs until the socket closes. */
-    private static Void answerNotFound(ServerSocket registry, ExecutorService server)
+    @ParameterizedTest
+    @ValueSource(strings = {"time-node", "time-operator", "time-testnet"})
+    void aRepositoryThatTheRegistryLacksIsRefusedFirst(String missing) throws IOException {
+        try (ExecutorService server = Executors.newVirtualThreadPerTaskExecutor();
+                ServerSocket registry = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            UnaryOperator<String> status =
+                    request ->
+                            request.contains("/" + missing + "/")
+                                    ? "404 Not Found"
+                                    : "202 Accepted";
+            Future<?> _ = server.submit(() -> serve(registry, server, status));
+
+            assertRefused(
+                    release(
+                            "--base",
+                            "scratch",
+                            "--registry",
+                            "127.0.0.1:" + registry.getLocalPort() + "/time"),
+                    "the registry has no repository time/" + missing);
+        }
+    }
+
+    /**
+     * Responds to the first bytes without waiting for a whole line, so that a TLS attempt fails immediately. Runs until the socket closes.
+     *
+     * @param status of the response to these bytes
+     */
+    private static Void serve(
+            ServerSocket registry, ExecutorService server, UnaryOperator<String> status)
             throws IOException {
         while (true) {
             Socket connection = registry.accept();
             Future<?> _ =
                     server.submit(() -> {
                         try (connection) {
+                            byte[] start = new byte[REQUEST_BYTES];
+                            int length = Math.max(0, connection.getInputStream().read(start));
                             connection
                                     .getOutputStream()
                                     .write(
-                                            "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                                            "HTTP/1.1 %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                                                    .formatted(
+                                                            status.apply(
+                                                                    new String(
+                                                                            start, 0, length,
+                                                                            UTF_8)))
                                                     .getBytes(UTF_8));
                             connection.shutdownOutput();
                             connection.setSoTimeout(CLOSE_TIMEOUT_MILLIS);

@@ -3,10 +3,12 @@ package io.timecoin.timenet.container;
 import com.google.cloud.tools.jib.api.Credential;
 import com.google.cloud.tools.jib.api.CredentialRetriever;
 import com.google.cloud.tools.jib.api.RegistryException;
+import com.google.cloud.tools.jib.api.RegistryUnauthorizedException;
 import com.google.cloud.tools.jib.blob.BlobDescriptor;
 import com.google.cloud.tools.jib.event.EventHandlers;
 import com.google.cloud.tools.jib.hash.Digests;
 import com.google.cloud.tools.jib.http.FailoverHttpClient;
+import com.google.cloud.tools.jib.http.ResponseException;
 import com.google.cloud.tools.jib.image.json.ManifestTemplate;
 import com.google.cloud.tools.jib.image.json.V22ManifestListTemplate;
 import com.google.cloud.tools.jib.registry.RegistryClient;
@@ -16,6 +18,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,23 +38,42 @@ public record ImageIndex(ImageReference name, List<String> processors) {
     }
 
     /**
-     * Logs in to the registry, and pushes nothing.
+     * Checks that the repository accepts a push, and pushes nothing.
      *
-     * @throws CommandException if the registry cannot be reached or refuses the login
+     * @throws CommandException if the registry cannot be reached, or refuses the login or the repository
      */
     public void requireRegistry() {
+        requireRegistry(ContainerWriter.credentials(ContainerWriter.jibName(name.toString())));
+    }
+
+    void requireRegistry(List<CredentialRetriever> logins) {
         var index = ContainerWriter.jibName(name.toString());
         String refusal = "cannot push " + name + ": ";
         Optional<String> unreachable = Registries.unreachable(index);
         if (unreachable.isPresent()) {
             throw CommandException.failed(refusal + unreachable.get());
         }
-        var http = new FailoverHttpClient(ContainerWriter.isOnThisMachine(index), false, _ -> {});
-        try (Closeable _ = http::shutDown) {
-            logIn(index, http);
+        UploadCheck check = new UploadCheck(ContainerWriter.isOnThisMachine(index));
+        try (Closeable _ = check::shutDown) {
+            check.run(logIn(index, logins, check));
         } catch (IOException | RegistryException | CredentialRetrievalException e) {
-            throw new CommandException(ExitCode.FAILED, refusal + e.getMessage(), e);
+            throw new CommandException(ExitCode.FAILED, refusal + explain(e, index), e);
         }
+    }
+
+    private static String explain(
+            Exception failure, com.google.cloud.tools.jib.api.ImageReference index) {
+        return switch (failure) {
+            case RegistryUnauthorizedException _ ->
+                    "the registry refuses the login, or does not let it push to %s; run docker login %s"
+                            .formatted(index.getRepository(), index.getRegistry());
+            case RegistryException missing
+                    when missing.getCause() instanceof ResponseException response
+                            && response.getStatusCode() == HttpURLConnection.HTTP_NOT_FOUND ->
+                    "the registry has no repository %s; create it first"
+                            .formatted(index.getRepository());
+            default -> String.valueOf(failure.getMessage());
+        };
     }
 
     /** Pushes the index. Its images must already be in the same registry. */
@@ -59,7 +81,7 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         var index = ContainerWriter.jibName(name.toString());
         var http = new FailoverHttpClient(ContainerWriter.isOnThisMachine(index), false, _ -> {});
         try {
-            RegistryClient registry = logIn(index, http);
+            RegistryClient registry = logIn(index, ContainerWriter.credentials(index), http);
             V22ManifestListTemplate list = new V22ManifestListTemplate();
             for (String processor : processors) {
                 list.addManifest(
@@ -76,12 +98,14 @@ public record ImageIndex(ImageReference name, List<String> processors) {
     }
 
     private static RegistryClient logIn(
-            com.google.cloud.tools.jib.api.ImageReference index, FailoverHttpClient http)
+            com.google.cloud.tools.jib.api.ImageReference index,
+            List<CredentialRetriever> logins,
+            FailoverHttpClient http)
             throws IOException, RegistryException, CredentialRetrievalException {
         RegistryClient.Factory factory =
                 RegistryClient.factory(
                         EventHandlers.NONE, index.getRegistry(), index.getRepository(), http);
-        Optional<Credential> credential = credential(index);
+        Optional<Credential> credential = credential(logins);
         credential.ifPresent(factory::setCredential);
         RegistryClient registry = factory.newRegistryClient();
         if (!registry.doPushBearerAuth() && credential.isPresent()) {
@@ -101,9 +125,9 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         return entry;
     }
 
-    private static Optional<Credential> credential(com.google.cloud.tools.jib.api.ImageReference of)
+    private static Optional<Credential> credential(List<CredentialRetriever> logins)
             throws CredentialRetrievalException {
-        for (CredentialRetriever source : ContainerWriter.credentials(of)) {
+        for (CredentialRetriever source : logins) {
             Optional<Credential> found = source.retrieve();
             if (found.isPresent()) {
                 return found;
