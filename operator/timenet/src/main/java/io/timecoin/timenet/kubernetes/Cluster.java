@@ -1,7 +1,9 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -17,11 +19,20 @@ public sealed interface Cluster permits CurrentCluster, KindCluster, SourceClust
     void start();
 
     /**
-     * Returns the client configuration.
+     * Returns the client configuration, without the credentials of a login plugin.
      *
      * @throws CommandException if the cluster is not running
      */
     Config config();
+
+    /**
+     * Logs in, and returns a client that the caller must close.
+     *
+     * @throws CommandException if the cluster is not running, or a login plugin fails
+     */
+    default KubernetesClient connect(CliContext context) {
+        return new Kubeconfig(config(), Optional.empty()).connect(context);
+    }
 
     /** Returns the shell command that points kubectl at this cluster; empty if none is needed. */
     String kubectlHint();

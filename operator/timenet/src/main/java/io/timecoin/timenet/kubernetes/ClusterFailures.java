@@ -17,6 +17,10 @@ public final class ClusterFailures {
     private ClusterFailures() {}
 
     public static CommandException explain(KubernetesClientException failure) {
+        // A login plugin that failed during the request.
+        if (rootCause(failure) instanceof CommandException explained) {
+            return explained;
+        }
         return new CommandException(exitCode(failure.getCode()), message(failure), failure);
     }
 
@@ -30,7 +34,7 @@ public final class ClusterFailures {
     private static String message(KubernetesClientException failure) {
         if (failure.getCode() < MIN_HTTP_STATUS) {
             return "the cluster's API server does not answer ("
-                    + rootCause(failure)
+                    + describe(rootCause(failure))
                     + "); is the cluster running, is this its kubeconfig? Try kubectl get nodes";
         }
         String message = statusMessage(failure);
@@ -51,11 +55,15 @@ public final class ClusterFailures {
                 .orElseGet(() -> String.valueOf(failure.getMessage()));
     }
 
-    private static String rootCause(Throwable failure) {
+    private static Throwable rootCause(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
+        return cause;
+    }
+
+    private static String describe(Throwable cause) {
         return Optional.ofNullable(cause.getMessage()).orElse(cause.getClass().getSimpleName());
     }
 }

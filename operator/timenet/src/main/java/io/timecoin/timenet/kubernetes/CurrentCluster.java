@@ -1,6 +1,8 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.timecoin.cli.context.CliContext;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -13,7 +15,7 @@ import java.util.Optional;
 public record CurrentCluster(boolean installing, Optional<String> registry) implements Cluster {
     @Override
     public String description() {
-        Config config = Kubeconfigs.current();
+        Config config = config();
         return "cluster %s (%s)"
                 .formatted(config.getCurrentContext().getName(), config.getMasterUrl());
     }
@@ -28,7 +30,12 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
 
     @Override
     public Config config() {
-        return Kubeconfigs.current();
+        return Kubeconfigs.current().config();
+    }
+
+    @Override
+    public KubernetesClient connect(CliContext context) {
+        return Kubeconfigs.current().connect(context);
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.timecoin.cli.CommandException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /** Loads kubeconfig files into client configurations. */
 final class Kubeconfigs {
@@ -31,19 +33,24 @@ final class Kubeconfigs {
         return withShortTimeouts(Config.fromKubeconfig(file.toFile()), file);
     }
 
-    /** Loads the current context of KUBECONFIG, or of the user's default kubeconfig. */
-    static Config current() {
-        Path file =
+    /** Loads the current context of KUBECONFIG, or of the user's default kubeconfig. It runs no login plugin. */
+    static Kubeconfig current() {
+        List<Path> files =
                 Config.getKubeconfigFilenames().stream()
                         .map(Path::of)
                         .filter(Files::isReadable)
-                        .findFirst()
-                        .orElseThrow(() ->
-                                CommandException.notFound(
-                                        "there is no kubeconfig (looked at KUBECONFIG and"
-                                                + " ~/.kube/config); set KUBECONFIG to that of your"
-                                                + " cluster, or use --on kind"));
-        return withShortTimeouts(Config.autoConfigure(null), file);
+                        .toList();
+        if (files.isEmpty()) {
+            throw CommandException.notFound(
+                    "there is no kubeconfig (looked at KUBECONFIG and ~/.kube/config); set"
+                            + " KUBECONFIG to that of your cluster, or use --on kind");
+        }
+        Kubeconfig loaded =
+                PluginKubeconfigs.read(files)
+                        .orElseGet(
+                                () -> new Kubeconfig(Config.autoConfigure(null), Optional.empty()));
+        return new Kubeconfig(
+                withShortTimeouts(loaded.config(), files.getFirst()), loaded.plugin());
     }
 
     private static Config withShortTimeouts(Config config, Path file) {

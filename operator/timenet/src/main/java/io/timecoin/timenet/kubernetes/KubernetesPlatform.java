@@ -1,13 +1,10 @@
 package io.timecoin.timenet.kubernetes;
 
-import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
@@ -18,7 +15,6 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
-import io.timecoin.operator.platform.kubernetes.TolerantJson;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.StoredObservation;
@@ -67,14 +63,7 @@ public final class KubernetesPlatform implements Platform {
     private KubernetesClient client() {
         KubernetesClient connected = client;
         if (connected == null) {
-            Config config = cluster.config();
-            // The JDK's own TLS is slow in a short-lived JVM.
-            AmazonCorrettoCryptoProvider.install();
-            connected =
-                    new KubernetesClientBuilder()
-                            .withKubernetesSerialization(TolerantJson.serialization())
-                            .withConfig(config)
-                            .build();
+            connected = cluster.connect(context);
             client = connected;
         }
         return connected;
