@@ -6,19 +6,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lets pulls and pushes follow {@code HTTPS_PROXY} and {@code NO_PROXY}, as Docker does. Jib reads only Java's properties. */
 final class ProxySettings {
+    private static final Logger LOG = LoggerFactory.getLogger(ProxySettings.class);
+
     private static final String HOST = "https.proxyHost";
 
     /** Java's default, which the property would replace. */
     private static final List<String> LOOPBACK = List.of("localhost", "127.*", "[::1]");
+
+    private static final Pattern URL =
+            Pattern.compile(
+                    "(?:https?://)?(?:([^:@/]*):([^@/]*)@)?([\\w.-]+|\\[.+])(?::(\\d+))?/?");
 
     private ProxySettings() {}
 
@@ -26,15 +35,22 @@ final class ProxySettings {
     static void install() {
         if (System.getProperty(HOST) == null) {
             properties(System.getenv()).forEach(System::setProperty);
+            warning(System.getenv()).ifPresent(LOG::warn);
         }
     }
 
-    /** Returns no properties if the variable is unset or has no host, which other programs ignore too. */
+    /** Says that the variable is ignored, if it is. The text does not quote it, because it may hold a password. */
+    static Optional<String> warning(Map<String, String> environment) {
+        String proxy = variable(environment, "HTTPS_PROXY");
+        return proxy.isEmpty() || URL.matcher(proxy).matches()
+                ? Optional.empty()
+                : Optional.of(
+                        "HTTPS_PROXY is ignored, and registries are contacted directly: it must have the form http://[USER:PASSWORD@]HOST:PORT, and SOCKS is not supported");
+    }
+
+    /** Returns no properties unless the variable names an HTTP proxy. */
     static Map<String, String> properties(Map<String, String> environment) {
-        Matcher url =
-                Pattern.compile(
-                                "(?:https?://)?(?:([^:@/]*):([^@/]*)@)?([\\w.-]+|\\[.+])(?::(\\d+))?/?")
-                        .matcher(variable(environment, "HTTPS_PROXY"));
+        Matcher url = URL.matcher(variable(environment, "HTTPS_PROXY"));
         if (!url.matches()) {
             return Map.of();
         }

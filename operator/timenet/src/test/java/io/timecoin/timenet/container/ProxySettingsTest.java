@@ -4,8 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProxySettingsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "socks5://me:secret@proxy.example:1080",
+                "socks5h://proxy.example",
+                "http://"
+            })
+    void aProxyThatCannotBeUsedIsIgnoredWithAWarningThatQuotesNoPassword(String proxy) {
+        Map<String, String> environment = Map.of("HTTPS_PROXY", proxy);
+
+        assertThat(ProxySettings.properties(environment)).isEmpty();
+        assertThat(ProxySettings.warning(environment).orElseThrow())
+                .contains("HTTPS_PROXY is ignored")
+                .doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "proxy.example:8080", "http://me:secret@proxy.example:3128/"})
+    void noOtherValueCausesAWarning(String proxy) {
+        assertThat(ProxySettings.warning(Map.of("HTTPS_PROXY", proxy))).isEmpty();
+    }
+
     @Test
     void theVariablesBecomePropertiesAndLoopbackStaysDirect() {
         assertThat(
