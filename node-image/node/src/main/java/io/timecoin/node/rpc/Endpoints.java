@@ -86,7 +86,7 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                                 ? StatusCodec.toMinimalTree(node.status())
                                 : StatusCodec.toTree(node.status()));
         node.housekeepingFailure().ifPresent(cause -> status.put("housekeepingFailure", cause));
-        return Response.json(200, status);
+        return Response.json(200, status).varyingWith("Prefer");
     }
 
     /** Returns the four fields of the reference node's API. */

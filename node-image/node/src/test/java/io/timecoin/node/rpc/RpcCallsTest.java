@@ -128,6 +128,17 @@ class RpcCallsTest extends ServedNode {
     }
 
     @Test
+    void statusTellsCachesEveryHeaderThatItDependsOn() throws Exception {
+        HttpResponse<String> fromPage =
+                client.send(
+                        request("/status").header("Origin", "https://wallet.example").build(),
+                        BodyHandlers.ofString());
+
+        assertThat(get("/status").headers().allValues("Vary")).containsExactly("Prefer");
+        assertThat(fromPage.headers().allValues("Vary")).containsExactly("Prefer, Origin");
+    }
+
+    @Test
     void jsonRpcAsksForTheCookieOnThisMachineToo() throws Exception {
         HttpResponse<String> answer =
                 client.send(

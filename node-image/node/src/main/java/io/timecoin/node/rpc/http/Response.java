@@ -50,6 +50,12 @@ public record Response(int status, String contentType, Payload body, Map<String,
         return json(status, body);
     }
 
+    /** Returns a copy that tells caches of one more request header on which it depends (RFC 9110, section 12.5.5). */
+    public Response varyingWith(String requestHeader) {
+        String earlier = headers.get("Vary");
+        return with("Vary", earlier == null ? requestHeader : earlier + ", " + requestHeader);
+    }
+
     /** Returns a copy with one more header. */
     public Response with(String header, String value) {
         Map<String, String> more = new TreeMap<>(headers);

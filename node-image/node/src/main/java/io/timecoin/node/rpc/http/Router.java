@@ -68,7 +68,7 @@ public final class Router {
     private Response withCors(Request request, Response response) {
         return access.allowedOrigin(request)
                 .map(origin ->
-                        response.with("Access-Control-Allow-Origin", origin).with("Vary", "Origin"))
+                        response.with("Access-Control-Allow-Origin", origin).varyingWith("Origin"))
                 .orElse(response);
     }
 
