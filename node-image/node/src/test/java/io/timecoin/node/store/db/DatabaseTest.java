@@ -140,6 +140,24 @@ class DatabaseTest {
         }
     }
 
+    /** RocksDB 11.1 to 11.5 delete the files that a reader does not know when it closes. */
+    @Test
+    void closingAReaderKeepsTheFilesThatTheWriterHasAddedSince() {
+        Path place = directory.resolve("database");
+        try (Database writer = Database.create(place)) {
+            writer.write(writes -> writes.put(Column.UTXOS, KEY, KEY));
+            writer.flush();
+            try (Database _ = Database.openForReading(place).orElseThrow()) {
+                writer.write(writes -> writes.put(Column.BLOCKS, KEY, KEY));
+                writer.flush();
+            }
+        }
+
+        try (Database reopened = Database.open(place)) {
+            assertThat(reopened.rows().get(Column.BLOCKS, KEY)).contains(KEY);
+        }
+    }
+
     /** A rarely written column stays in an old log after the others have moved to newer ones. */
     @Test
     void aDatabaseWithoutOneOfItsOlderLogsIsRefused() throws IOException {
