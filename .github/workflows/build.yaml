@@ -25,9 +25,9 @@ jobs:
       - uses: actions/setup-go@v7
         with: {go-version: stable, cache: false}
       # .ci/run installs an API server, kind and Helm with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # Root, because a skipped test fails the run: some tests boot hosts or mount a small disk. A release needs every test.
-      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run $SCOPE
+      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run ${SCOPE:+"$SCOPE"}
         env:
           SCOPE: ${{ startsWith(github.ref, 'refs/tags/v') && '--all' || '' }}
           E2E_CLUSTERS: kind
@@ -36,7 +36,7 @@ jobs:
         run: sudo chown -R "$USER" e2e/tests/target/reports || true
       - name: Keep the reports on the networks of failed tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: {name: "reports-${{ matrix.machine }}", path: e2e/tests/target/reports}
 
   macos:
@@ -83,7 +83,7 @@ jobs:
         run: |
           registry=$(echo "$REGISTRY" | tr '[:upper:]' '[:lower:]')
           HELM_REGISTRY_CONFIG="$HOME/.docker/config.json" helm push "dist/time-operator-${GITHUB_REF_NAME#v}.tgz" "oci://$registry/charts"
-      - uses: sigstore/cosign-installer@v4.0.0
+      - uses: sigstore/cosign-installer@v4.1.2
       - name: Sign images and checksums
         run: |
           registry=$(echo "$REGISTRY" | tr '[:upper:]' '[:lower:]')

@@ -17,11 +17,11 @@ jobs:
         with: {fetch-depth: 0} # the soak builds the previous release from its commit
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/nightly --fuzz 20m --seeds 10 --may-skip '^outages-'
       - name: Keep the logs and the inputs that failed
         if: failure() || cancelled()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: {name: nightly, path: target/nightly}
 
   # The job above skips these parts, which need root.
@@ -48,7 +48,7 @@ jobs:
         with: {distribution: temurin, java-version: "25"}
       - uses: actions/setup-go@v7
         with: {go-version: stable, cache: false}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run --all
         env:
           E2E_CLUSTERS: kind
@@ -57,7 +57,7 @@ jobs:
         run: sudo chown -R "$USER" e2e/tests/target/reports || true
       - name: Keep the reports on the networks of failed tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: {name: reports, path: e2e/tests/target/reports}
 
   mutants:
@@ -70,7 +70,7 @@ jobs:
       - run: .ci/mutants
       - name: Keep the reports on the surviving mutants
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: {name: mutants, path: target/mutants}
 
   generated-clusters:

@@ -34,7 +34,7 @@ class TestSelectionTest {
 
     @Test
     void aTagRunsEveryTest() throws IOException {
-        assertThat(job("build.yaml", ".ci/run $SCOPE").findValue("SCOPE").asText())
+        assertThat(job("build.yaml", ".ci/run ${SCOPE:+").findValue("SCOPE").asText())
                 .contains("startsWith(github.ref, 'refs/tags/v') && '--all'");
     }
 
