@@ -2854,6 +2854,11 @@ spec:
                     description: Time of the last sample that counted.
                     format: date-time
                     type: string
+                  servesRestarts:
+                    description: True after an abort if a request that restartRequest
+                      does not cover is new. Operators before 1.5.0 ignored such requests,
+                      and do not set it.
+                    type: boolean
                   staleAbort:
                     description: Value of the annotation time-coin.io/abort that was
                       handled, or that predates this rollout. It has no further effect.

@@ -83,7 +83,10 @@ public record RolloutStatus(
                 List<String> lostMasternodes,
         @JsonPropertyDescription(
                         "Hash of the restart requests, as of kubectl rollout restart or Reloader, that this rollout covers.")
-                @Nullable String restartRequest) {
+                @Nullable String restartRequest,
+        @JsonPropertyDescription(
+                        "True after an abort if a request that restartRequest does not cover is new. Operators before 1.5.0 ignored such requests, and do not set it.")
+                @Nullable Boolean servesRestarts) {
 
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
@@ -98,6 +101,80 @@ public record RolloutStatus(
         awaitedMasternodes =
                 awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
         lostMasternodes = lostMasternodes == null ? List.of() : List.copyOf(lostMasternodes);
+    }
+
+    /** A rollout as operators before 1.5.0 record it. */
+    public RolloutStatus(
+            String revision,
+            String image,
+            @Nullable String from,
+            @Nullable RolloutStrategy strategy,
+            RolloutStep step,
+            int wave,
+            int waves,
+            List<String> upgrading,
+            List<String> excused,
+            @Nullable String waitingFor,
+            int passes,
+            @Nullable Instant sampledAt,
+            @Nullable GateBaseline baseline,
+            long missedSlots,
+            @Nullable String failure,
+            Instant startedAt,
+            @Nullable Instant waveStartedAt,
+            @Nullable Instant deadlineAt,
+            @Nullable Instant pausedAt,
+            @Nullable Instant completedAt,
+            @Nullable Instant finalizedAt,
+            @Nullable String summary,
+            List<GateStatus> gates,
+            @Nullable HoldStatus hold,
+            @Nullable String stalePromotion,
+            List<String> changes,
+            @Nullable PreflightStatus preflight,
+            boolean onHaltedChain,
+            @Nullable Instant abortedAt,
+            @Nullable String staleAbort,
+            List<String> failedMasternodes,
+            List<String> awaitedMasternodes,
+            List<String> lostMasternodes,
+            @Nullable String restartRequest) {
+        this(
+                revision,
+                image,
+                from,
+                strategy,
+                step,
+                wave,
+                waves,
+                upgrading,
+                excused,
+                waitingFor,
+                passes,
+                sampledAt,
+                baseline,
+                missedSlots,
+                failure,
+                startedAt,
+                waveStartedAt,
+                deadlineAt,
+                pausedAt,
+                completedAt,
+                finalizedAt,
+                summary,
+                gates,
+                hold,
+                stalePromotion,
+                changes,
+                preflight,
+                onHaltedChain,
+                abortedAt,
+                staleAbort,
+                failedMasternodes,
+                awaitedMasternodes,
+                lostMasternodes,
+                restartRequest,
+                null);
     }
 
     /** A rollout without lost masternodes or restart requests. */
@@ -323,7 +400,8 @@ public record RolloutStatus(
                 .failedMasternodes(failedMasternodes)
                 .awaitedMasternodes(awaitedMasternodes)
                 .lostMasternodes(lostMasternodes)
-                .restartRequest(restartRequest);
+                .restartRequest(restartRequest)
+                .servesRestarts(servesRestarts);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -362,6 +440,7 @@ public record RolloutStatus(
         private List<String> awaitedMasternodes = List.of();
         private List<String> lostMasternodes = List.of();
         private @Nullable String restartRequest;
+        private @Nullable Boolean servesRestarts;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -525,6 +604,11 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder servesRestarts(@Nullable Boolean servesRestarts) {
+            this.servesRestarts = servesRestarts;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -560,7 +644,8 @@ public record RolloutStatus(
                     failedMasternodes,
                     awaitedMasternodes,
                     lostMasternodes,
-                    restartRequest);
+                    restartRequest,
+                    servesRestarts);
         }
     }
 }

@@ -20,10 +20,15 @@ final class RestartRequests {
     private RestartRequests() {}
 
     /**
-     * Records the current requests where they differ without a new one: an earlier operator began the rollout, or a
-     * StatefulSet was deleted with its request after the rollout had ended.
+     * Records the current requests where they differ without a new one: an earlier operator began the rollout, or ignored
+     * them after an abort; or a StatefulSet was deleted with its request after the rollout had ended.
      */
     static Step adopt(ReconcileContext context) {
+        if (context.rollout()
+                .filter(last -> last.abortedAt() != null && last.servesRestarts() == null)
+                .isPresent()) {
+            return Step.of(context, RolloutState::adoptAbort);
+        }
         boolean wasDeleted = context.active().isEmpty() && !context.toRecreate().isEmpty();
         return context.rollout()
                         .filter(last -> last.restartRequest() == null || wasDeleted)

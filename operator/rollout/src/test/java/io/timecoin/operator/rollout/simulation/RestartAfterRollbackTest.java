@@ -118,7 +118,28 @@ class RestartAfterRollbackTest {
                 scenario.rollout().toBuilder()
                         .restartRequest(scenario.network.restartRequest())
                         .build();
-        TimeNetworkStatus left = scenario.status().toBuilder().rollout(covered).build();
+
+        assertNothingRestartsFrom(covered);
+    }
+
+    /** Release 1.4.0 ignored a request after an abort, and did not record it. */
+    @Test
+    void aRequestThatAnEarlierOperatorLeftUnservedAfterAnAbortRestartsNothingButTheNextOneDoes() {
+        scenario.operator.runPreflights(_ -> Optional.empty());
+        scenario.upgrade(NEW, Behaviour.GOOD).tick();
+        scenario.annotate(AbortAnnotation.ANNOTATION, scenario.rollout().revision())
+                .runUntil(RolloutStep.ROLLED_BACK);
+        runPreflights();
+        scenario.network.names().forEach(scenario.network::wantRestart);
+
+        assertNothingRestartsFrom(scenario.rollout().toBuilder().servesRestarts(null).build());
+
+        restart();
+        assertRestartedOnStable();
+    }
+
+    private void assertNothingRestartsFrom(RolloutStatus stored) {
+        TimeNetworkStatus left = scenario.status().toBuilder().rollout(stored).build();
         scenario.operator.store(
                 scenario.operator.read(),
                 new Decision(List.of(), left, List.of(), Duration.ZERO, Optional.empty()));
