@@ -20,6 +20,9 @@ final class PluginLogin implements Interceptor {
     private final Clock clock;
     private Credential credential;
 
+    /** Why the last renewal before a request failed. The next request tries again. */
+    private Optional<CommandException> failure = Optional.empty();
+
     PluginLogin(Credential first, Supplier<Credential> plugin, Clock clock) {
         this.credential = first;
         this.plugin = plugin;
@@ -32,9 +35,11 @@ final class PluginLogin implements Interceptor {
         if (credential.token().isPresent() && !clock.instant().isBefore(credential.expiresAt())) {
             try {
                 credential = plugin.get();
-            } catch (CommandException _) {
+                failure = Optional.empty();
+            } catch (CommandException e) {
                 // The client would lose this in a retry, and never end the request. The server
                 // refuses the old token, and afterFailure reports the plugin's failure.
+                failure = Optional.of(e);
             }
         }
         header().ifPresent(value -> builder.setHeader(HEADER, value));
@@ -48,6 +53,9 @@ final class PluginLogin implements Interceptor {
             return CompletableFuture.completedFuture(false);
         }
         if (header().equals(Optional.ofNullable(response.request().header(HEADER)))) {
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
             credential = plugin.get();
         }
         header().ifPresent(value -> builder.setHeader(HEADER, value));

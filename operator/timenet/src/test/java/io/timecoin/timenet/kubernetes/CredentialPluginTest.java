@@ -110,6 +110,9 @@ class CredentialPluginTest {
         assertThat(ClusterFailures.explain(failure))
                 .hasMessageStartingWith(
                         "the kubeconfig's login plugin ./plugin failed with exit code 7");
+        assertThat(Files.readAllLines(folder.resolve("runs")))
+                .as("a login and one renewal")
+                .hasSize(2);
     }
 
     @Test
