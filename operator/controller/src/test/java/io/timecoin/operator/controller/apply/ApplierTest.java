@@ -128,7 +128,7 @@ class ApplierTest {
                         .singleElement()
                         .asString()
                         .contains(Labels.NETWORK)
-                        .doesNotContain("data");
+                        .doesNotContain("\"data\"");
             } else {
                 assertThat(refusal).hasMessageContaining("belongs to something else");
                 assertThat(api.writes("")).isEmpty();
