@@ -178,7 +178,7 @@ public final class VirtualOperator {
     private void act(Action action) {
         VirtualPod pod = Optional.ofNullable(pods.get(action.masternode())).orElseThrow();
         switch (action) {
-            case Action.Assign(_, String revision, boolean atOnce) ->
+            case Action.Assign(_, String revision, boolean atOnce, _) ->
                     pod.assign(
                             revision,
                             Optional.ofNullable(images.get(revision)).orElseThrow(),

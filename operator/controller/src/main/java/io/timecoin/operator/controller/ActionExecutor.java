@@ -26,8 +26,7 @@ record ActionExecutor(
     /** @param decided the stored status of the action's decision */
     void act(Action action, TimeNetworkStatus decided) throws IncidentException {
         switch (action) {
-            case Action.Assign(String masternode, String revision, boolean atOnce) ->
-                    sets.assign(masternode, revision, atOnce, operator.clock().instant());
+            case Action.Assign assign -> sets.assign(assign, operator.clock().instant());
             case Action.Recreate(String masternode, String revision) ->
                     recreate(masternode, revision, decided);
             case Action.DeleteStuck(String masternode, String instance) ->

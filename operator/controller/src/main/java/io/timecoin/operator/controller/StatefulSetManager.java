@@ -19,6 +19,7 @@ import io.timecoin.operator.controller.storage.VolumeClaims;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import java.time.Instant;
@@ -47,7 +48,12 @@ record StatefulSetManager(
             RevisionContent revision,
             VolumeClaim claim,
             String genesis,
-            boolean isHibernated) {}
+            boolean isHibernated,
+            Optional<String> volumeMark) {
+        Inputs withVolumeMark(Optional<String> mark) {
+            return new Inputs(network, masternode, revision, claim, genesis, isHibernated, mark);
+        }
+    }
 
     /** Stores the desired revision, unless a dry run shows that the API server would reject its StatefulSets. */
     void storeDesiredRevision() throws IncidentException {
@@ -79,20 +85,24 @@ record StatefulSetManager(
     }
 
     /**
-     * Assigns a revision to a masternode's StatefulSet, and deletes its Pod if that has to restart.
+     * Assigns a revision to a masternode's StatefulSet, and deletes its Pod if that has to restart. A short grace
+     * period has no effect on a Pod that is already terminating.
      *
-     * @param atOnce whether the Pod gets a short grace period; has no effect on a Pod that is already terminating
      * @throws IncidentException also if the masternode is in a new pool and the rollout that added the pool failed
      */
-    void assign(String masternode, String revision, boolean atOnce, Instant now)
-            throws IncidentException {
-        RevisionContent content = revisions.require(revision);
+    void assign(Action.Assign action, Instant now) throws IncidentException {
+        String masternode = action.masternode();
+        RevisionContent content = revisions.require(action.revision());
         MasternodeIdentity known = identity(masternode);
         requirePool(content, known);
-        apply(known, content, false);
+        if (action.wasDeleted()) {
+            applyToDeleted(known, read(masternode), content, false);
+        } else {
+            apply(known, content, false);
+        }
         cluster.pod(masternode)
                 .filter(pod -> !hasRevision(pod, content) || needsRestart(known, pod, now))
-                .ifPresent(atOnce ? this::terminate : this::replace);
+                .ifPresent(action.atOnce() ? this::terminate : this::replace);
     }
 
     /**
@@ -104,18 +114,33 @@ record StatefulSetManager(
     boolean recreate(String name, String revision, TimeNetworkStatus decided)
             throws IncidentException {
         MasternodeIdentity masternode = identity(name);
-        Optional<StatefulSet> live =
-                applier.read(StatefulSet.class, cluster.names().statefulSet(name));
+        Optional<StatefulSet> live = read(name);
         RevisionContent content =
                 revisions.require(
                         live.flatMap(set -> Labels.find(set, Labels.REVISION)).orElse(revision));
         requirePool(content, masternode);
-        Inputs inputs = inputs(masternode, live, content, isScaledDown(decided, name));
-        applier.apply(inputs, () -> statefulSet(inputs), live);
-        if (live.isEmpty()) {
-            new VolumeLoss(network, cluster, applier).markRecreated(statefulSet(inputs));
-        }
+        applyToDeleted(masternode, live, content, isScaledDown(decided, name));
         return live.isEmpty();
+    }
+
+    /** The StatefulSet is created with the mark of its volume, so that no crash can leave it without. */
+    private void applyToDeleted(
+            MasternodeIdentity masternode,
+            Optional<StatefulSet> live,
+            RevisionContent revision,
+            boolean isHibernated)
+            throws IncidentException {
+        Inputs kept = inputs(masternode, live, revision, isHibernated);
+        VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
+        Inputs inputs =
+                live.isPresent()
+                        ? kept
+                        : kept.withVolumeMark(volumes.markOfRecreated(masternode.name()));
+        applier.apply(inputs, () -> statefulSet(inputs), live);
+    }
+
+    private Optional<StatefulSet> read(String masternode) {
+        return applier.read(StatefulSet.class, cluster.names().statefulSet(masternode));
     }
 
     private static void requirePool(RevisionContent revision, MasternodeIdentity masternode)
@@ -254,16 +279,22 @@ record StatefulSetManager(
                 revision,
                 claims.of(masternode, live),
                 members.chain(),
-                isHibernated);
+                isHibernated,
+                // An apply without it would remove the mark that the set was created with.
+                live.flatMap(set -> Labels.findAnnotation(set, Labels.VOLUME)));
     }
 
     private StatefulSet statefulSet(Inputs inputs) {
-        return MasternodeStatefulSet.of(
-                network,
-                inputs.masternode(),
-                inputs.revision(),
-                inputs.claim(),
-                inputs.genesis(),
-                inputs.isHibernated());
+        StatefulSet set =
+                MasternodeStatefulSet.of(
+                        network,
+                        inputs.masternode(),
+                        inputs.revision(),
+                        inputs.claim(),
+                        inputs.genesis(),
+                        inputs.isHibernated());
+        inputs.volumeMark()
+                .ifPresent(mark -> set.getMetadata().getAnnotations().put(Labels.VOLUME, mark));
+        return set;
     }
 }

@@ -276,7 +276,12 @@ final class Scaling {
             case SYNCING ->
                     JoinerRevisions.revisionFor(context, chosen)
                             .filter(revision -> !chosen.isAssigned(revision))
-                            .map(revision -> new Action.Assign(chosen.name(), revision, false));
+                            .map(revision ->
+                                    new Action.Assign(
+                                            chosen.name(),
+                                            revision,
+                                            false,
+                                            context.input().deleted().contains(chosen.name())));
             case JOINING -> Optional.of(new Action.Register(chosen.name()));
             case LEAVING ->
                     departureWait(context.input(), chosen).isPresent()

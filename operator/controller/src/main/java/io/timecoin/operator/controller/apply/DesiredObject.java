@@ -40,6 +40,10 @@ public final class DesiredObject {
     DesiredObject(HasMetadata object) {
         this.object = object;
         tree = tree(object);
+        // The mark of a volume changes by patches, which need no apply to follow them.
+        if (tree.at("/metadata/annotations") instanceof ObjectNode annotations) {
+            annotations.remove(Labels.VOLUME);
+        }
         hash = hash(tree);
     }
 

@@ -22,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Holds a snapshot of one network's objects from the informer caches. It may lag, so a miss does not prove absence. */
 public final class ClusterView {
@@ -47,13 +49,23 @@ public final class ClusterView {
      * resources as sets, which hashes every Pod in full.
      */
     public ClusterView(TimeNetwork network, Context<StoredNetwork> context) {
+        this(
+                network,
+                kind ->
+                        informer(kind, context)
+                                .list(
+                                        network.getMetadata().getNamespace(),
+                                        object -> belongsTo(object, network)));
+    }
+
+    /** Takes the snapshot from a function that lists the network's objects of a kind. */
+    public ClusterView(
+            TimeNetwork network,
+            Function<Class<? extends HasMetadata>, Stream<? extends HasMetadata>> list) {
         names = new Names(network.getMetadata().getName());
         for (Class<? extends HasMetadata> kind : KINDS) {
             Map<String, HasMetadata> byName = new LinkedHashMap<>();
-            informer(kind, context)
-                    .list(
-                            network.getMetadata().getNamespace(),
-                            object -> belongsTo(object, network))
+            list.apply(kind)
                     .sorted(Comparator.comparing(object -> object.getMetadata().getName()))
                     .forEach(object -> byName.put(object.getMetadata().getName(), object));
             objects.put(kind, byName);

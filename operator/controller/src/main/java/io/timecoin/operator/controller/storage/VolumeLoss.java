@@ -18,6 +18,7 @@ import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reports volumes that are gone or were replaced. The StatefulSet controller silently creates an empty claim in place of a
@@ -45,7 +46,16 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                             applier.annotateUnconditionally(claim, Labels.VOLUME, id);
                             applier.annotateUnconditionally(set, Labels.VOLUME, id);
                         });
+            } else if (!isNew && !isReplaced(set)) {
+                restoreMark(claim(set).orElseThrow());
             }
+        }
+    }
+
+    /** A claim loses its mark by {@code kubectl replace}, and a recreated StatefulSet would need it. */
+    private void restoreMark(PersistentVolumeClaim claim) {
+        if (mark(claim).isEmpty()) {
+            applier.annotateUnconditionally(claim, Labels.VOLUME, idOf(claim));
         }
     }
 
@@ -58,10 +68,15 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                 .ifPresent(claim -> applier.patchMetadata(claim, Map.of("labels", labels)));
     }
 
-    /** Gives a recreated StatefulSet the mark of its claim, so that a volume that went with it is still reported. */
-    public void markRecreated(StatefulSet set) {
-        applier.annotateUnconditionally(
-                set, Labels.VOLUME, claim(set).map(VolumeLoss::idOf).orElse(NO_VOLUME));
+    /**
+     * Returns the mark for a StatefulSet that is created again: that of its claim. An unmarked claim may be a new, empty one,
+     * so the volume counts as lost, unless the network is still starting for the first time.
+     */
+    public Optional<String> markOfRecreated(String masternode) {
+        boolean hasStarted = network.getStatus() != null && network.getStatus().stable() != null;
+        return cluster.claim(masternode)
+                .flatMap(VolumeLoss::mark)
+                .or(() -> Optional.of(NO_VOLUME).filter(_ -> hasStarted));
     }
 
     /** The condition, while a volume is lost. */
@@ -78,12 +93,37 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     /** Says what to do while the chain exists only on deleted volumes. No Pod may be stopped meanwhile. */
     public Optional<String> lastCopies() {
-        List<String> pods = onDeletedVolumes();
-        return pods.isEmpty() || hasLastingCopy()
+        List<String> copies = onDeletedVolumes();
+        return copies.isEmpty() || hasLastingCopy()
                 ? Optional.empty()
                 : Optional.of(
-                        "the chain is only on deleted claims, whose data lasts until their Pods stop: %s. To save it, delete one Pod and wait until it has synced to a new volume, then replace the others one at a time; see docs/troubleshoot.md. Until then, rollouts, hibernation and evictions stop no Pod"
-                                .formatted(MessageText.abbreviate(pods)));
+                        "the chain is only on deleted claims, whose data lasts until their Pods stop: %s. To save it, %s; see docs/troubleshoot.md. Until then, rollouts, hibernation and evictions stop no Pod"
+                                .formatted(podsOf(copies), howToSave(copies)));
+    }
+
+    /** One new volume is enough, and it needs a running copy to sync from. */
+    private String howToSave(List<String> copies) {
+        List<String> syncing =
+                sets().stream()
+                        .filter(set -> set.getSpec().getReplicas() > 0)
+                        .map(VolumeLoss::masternode)
+                        .filter(name -> !copies.contains(name) || isStopping(name))
+                        .toList();
+        if (!syncing.isEmpty() && !copies.stream().allMatch(this::isStopping)) {
+            return "stop no Pod, and wait until one of these has synced to a new volume: "
+                    + podsOf(syncing);
+        }
+        return copies.stream().filter(name -> !isStopping(name)).count() > 1
+                ? "delete one Pod and wait until it has synced to a new volume, then replace the others one at a time"
+                : "stop no Pod, and set persistentVolumeReclaimPolicy: Retain on each PersistentVolume now";
+    }
+
+    private boolean isStopping(String masternode) {
+        return cluster.pod(masternode).filter(Pod::isMarkedForDeletion).isPresent();
+    }
+
+    private String podsOf(List<String> masternodes) {
+        return MessageText.abbreviate(masternodes.stream().map(cluster.names()::pod).toList());
     }
 
     private String advice() {
@@ -99,32 +139,50 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     /** Whether other owners have the chain, or a volume that has held it and is not being deleted. */
     private boolean hasLastingCopy() {
         return network.getSpec().chain().join() != null
-                || sets().stream().anyMatch(set -> mark(set).isPresent() && loss(set).isEmpty());
+                || sets().stream().anyMatch(set -> mark(set).isPresent() && loss(set).isEmpty())
+                || withPods().anyMatch(this::isOrphanOnMarkedVolume);
     }
 
-    /** Names the Pods that still run on a deleted claim. */
+    /** A Pod outlives its StatefulSet after {@code kubectl delete --cascade=orphan}. */
+    private boolean isOrphanOnMarkedVolume(String masternode) {
+        return cluster.statefulSet(masternode).isEmpty()
+                && cluster.claim(masternode)
+                        .filter(claim -> !claim.isMarkedForDeletion() && !isLost(claim))
+                        .flatMap(VolumeLoss::mark)
+                        .isPresent();
+    }
+
+    /** Names the masternodes that still run on a deleted claim, with or without a StatefulSet. */
     private List<String> onDeletedVolumes() {
-        return sets().stream()
-                .filter(this::runsOnDeletedVolume)
-                .map(set -> cluster.names().pod(masternode(set)))
-                .toList();
+        return withPods().filter(this::runsOnDeletedVolume).toList();
     }
 
-    private boolean runsOnDeletedVolume(StatefulSet set) {
-        return claim(set).filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()
-                && cluster.pod(masternode(set))
+    private Stream<String> withPods() {
+        return cluster.all(Pod.class).stream()
+                .map(VolumeLoss::masternode)
+                .distinct()
+                .filter(name -> cluster.pod(name).isPresent() && !isBeingRemoved(name));
+    }
+
+    private boolean runsOnDeletedVolume(String masternode) {
+        return cluster.claim(masternode)
+                        .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                        .isPresent()
+                && cluster.pod(masternode)
                         .map(Pod::getStatus)
                         .filter(status -> "Running".equals(status.getPhase()))
                         .isPresent();
     }
 
     private List<StatefulSet> sets() {
-        return cluster.all(StatefulSet.class).stream().filter(set -> !isBeingRemoved(set)).toList();
+        return cluster.all(StatefulSet.class).stream()
+                .filter(set -> !isBeingRemoved(masternode(set)))
+                .toList();
     }
 
     private Optional<String> loss(StatefulSet set) {
         String name = "claim " + cluster.names().claim(masternode(set));
-        if (runsOnDeletedVolume(set)) {
+        if (runsOnDeletedVolume(masternode(set))) {
             return Optional.of(name + " is deleted, and its data lasts until its Pod stops");
         }
         if (mark(set).isEmpty()) {
@@ -134,19 +192,23 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         if (claim.isEmpty() || claim.get().isMarkedForDeletion()) {
             return Optional.of(name + " was deleted");
         }
-        if (claim.get().getStatus() != null && "Lost".equals(claim.get().getStatus().getPhase())) {
+        if (isLost(claim.get())) {
             return Optional.of(name + " has lost its PersistentVolume");
         }
         return isReplaced(set) ? Optional.of(name + " was replaced") : Optional.empty();
     }
 
+    private static boolean isLost(PersistentVolumeClaim claim) {
+        return claim.getStatus() != null && "Lost".equals(claim.getStatus().getPhase());
+    }
+
     /** A scale-down deletes the claim just before the StatefulSet. */
-    private boolean isBeingRemoved(StatefulSet set) {
+    private boolean isBeingRemoved(String masternode) {
         return Optional.ofNullable(network.getStatus())
                 .map(TimeNetworkStatus::scaling)
                 .filter(scaling ->
                         scaling.step() == ScalingStep.REMOVING
-                                && scaling.masternode().equals(masternode(set)))
+                                && scaling.masternode().equals(masternode))
                 .isPresent();
     }
 
@@ -171,7 +233,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         return Labels.findAnnotation(object, Labels.VOLUME);
     }
 
-    private static String masternode(StatefulSet set) {
-        return Labels.find(set, Labels.MASTERNODE).orElse("");
+    private static String masternode(HasMetadata object) {
+        return Labels.find(object, Labels.MASTERNODE).orElse("");
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.operator.controller.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -44,7 +45,35 @@ class DeletedClaimsIT {
             cluster.await("upgraded", status -> "1.1.0".equals(status.version()));
             cluster.awaitCondition("VolumesMatch", "AsExpected");
             cluster.awaitTrue("evictable again", () -> evictionsAllowed(cluster) == 1);
+
+            aStatefulSetIsRecreatedWithItsMarkAndKeepsIt(cluster);
         }
+    }
+
+    private static void aStatefulSetIsRecreatedWithItsMarkAndKeepsIt(TestCluster cluster) {
+        StatefulSet deleted = cluster.all(StatefulSet.class).getFirst();
+        String name = deleted.getMetadata().getName();
+        cluster.remove(deleted);
+        cluster.awaitEvents("MasternodeRecreated");
+        assertThat(writesOfMark(cluster, name)).containsExactly("Apply");
+
+        cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.2.0"), Behaviour.GOOD);
+        cluster.await("upgraded again", status -> "1.2.0".equals(status.version()));
+
+        assertThat(writesOfMark(cluster, name)).containsExactly("Apply");
+    }
+
+    /** A mark that was patched in afterwards shows as an Update. */
+    private static List<String> writesOfMark(TestCluster cluster, String name) {
+        return cluster
+                .find(StatefulSet.class, name)
+                .orElseThrow()
+                .getMetadata()
+                .getManagedFields()
+                .stream()
+                .filter(fields -> fields.getFieldsV1().toString().contains(Labels.VOLUME))
+                .map(ManagedFieldsEntry::getOperation)
+                .toList();
     }
 
     private static int evictionsAllowed(TestCluster cluster) {

@@ -12,8 +12,10 @@ public sealed interface Action {
      *
      * @param atOnce whether the old instance is stopped within seconds; otherwise it may delay its shutdown until the
      *     quorum can tolerate losing it
+     * @param wasDeleted whether somebody has deleted the masternode, so that this also does the work of {@link Recreate}
      */
-    record Assign(String masternode, String revision, boolean atOnce) implements Action {}
+    record Assign(String masternode, String revision, boolean atOnce, boolean wasDeleted)
+            implements Action {}
 
     /**
      * Creates a masternode that somebody has deleted again, on the revision that it ran. It restarts no instance that is left,

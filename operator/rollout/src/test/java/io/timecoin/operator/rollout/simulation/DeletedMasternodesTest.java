@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.reconcile.Action;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -98,6 +99,20 @@ class DeletedMasternodesTest {
             scenario.edit(tree -> tree.put("hibernated", true));
         }
         return scenario.run(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aWaveThatCreatesOneSaysThatItWasDeleted() {
+        Scenario scenario = Scenario.admitting(OPEN).upgrade(NEW, Behaviour.GOOD);
+        scenario.runUntil(Duration.ofMinutes(1), _ -> !scenario.rollout().upgrading().isEmpty());
+        String revision = scenario.rollout().revision();
+
+        scenario.network.delete("rpc-0", true);
+
+        assertThat(scenario.reconcile().actions())
+                .containsExactly(
+                        new Action.Assign("rpc-0", revision, false, true),
+                        new Action.Assign("free-0", revision, false, false));
     }
 
     @Test

@@ -144,7 +144,7 @@ public final class FakeOperator {
                 violations.add(action + " stops one of the last copies of the chain");
             }
             switch (action) {
-                case Action.Assign(String name, String revision, boolean atOnce) -> {
+                case Action.Assign(String name, String revision, boolean atOnce, _) -> {
                     if (pruned.contains(revision) && network.isLive(owner + name)) {
                         violations.add(name + " was stopped for a template that cannot start");
                     }

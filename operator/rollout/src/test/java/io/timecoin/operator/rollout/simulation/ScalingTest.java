@@ -195,7 +195,7 @@ class ScalingTest {
 
     private static Stream<String> words(Action action) {
         return switch (action) {
-            case Action.Assign(String name, _, _) when name.matches("gold-[1-9]") ->
+            case Action.Assign(String name, _, _, _) when name.matches("gold-[1-9]") ->
                     Stream.of("Assign " + name);
             case Action.Register(String name) -> Stream.of("Register " + name);
             case Action.Deregister(String name) -> Stream.of("Deregister " + name);

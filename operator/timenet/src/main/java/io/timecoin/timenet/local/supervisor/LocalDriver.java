@@ -224,7 +224,7 @@ public final class LocalDriver implements AutoCloseable {
     public void act(Action action) {
         NodeFolder node = network.node(action.masternode());
         switch (action) {
-            case Action.Assign(_, String revision, boolean atOnce) -> {
+            case Action.Assign(_, String revision, boolean atOnce, _) -> {
                 if (atOnce) {
                     NodeProcesses.skipShutdownWait(node);
                 }

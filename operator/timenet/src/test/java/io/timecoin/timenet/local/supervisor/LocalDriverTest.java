@@ -158,7 +158,7 @@ class LocalDriverTest {
         Path told = network.node("gold-0").stopNow();
         String revision = RevisionTemplate.of(second.getSpec()).id();
 
-        driver.act(new Action.Assign("gold-0", revision, true));
+        driver.act(new Action.Assign("gold-0", revision, true, false));
         assertThat(told).exists();
 
         await("gold-0", node -> node.runs(revision) && node.ready());
@@ -364,7 +364,7 @@ class LocalDriverTest {
 
     private String assign(String name, TimeNetwork desired) {
         String revision = RevisionTemplate.of(desired.getSpec()).id();
-        driver.act(new Action.Assign(name, revision, false));
+        driver.act(new Action.Assign(name, revision, false, false));
         return revision;
     }
 
