@@ -337,6 +337,12 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     public void adoptReplaced(
             HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
             throws IncidentException {
+        requireAdoptable(live);
+        setLabelsAndOwners(live, labels, owners);
+    }
+
+    /** Raises the incident that {@link #adoptReplaced} would, and writes nothing. */
+    public void requireAdoptable(HasMetadata live) throws IncidentException {
         boolean hasRun = network.getStatus() != null && network.getStatus().chain() != null;
         boolean isUnclaimed =
                 live.getMetadata().getOwnerReferences().isEmpty()
@@ -345,7 +351,6 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         if (!hasRun || !isUnclaimed) {
             requireOwned(live);
         }
-        setLabelsAndOwners(live, labels, owners);
     }
 
     private void setLabelsAndOwners(

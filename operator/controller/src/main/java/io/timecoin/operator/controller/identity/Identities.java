@@ -82,8 +82,7 @@ public final class Identities {
                 cluster.find(ConfigMap.class, names.genesis())
                         .or(() -> applier.read(ConfigMap.class, names.genesis()));
         if (live.isPresent()) {
-            applier.adoptReplaced(
-                    live.get(), Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
+            adoptGenesis(live.get());
             funding.adoptSecret();
         }
         JoinSpec join = network.getSpec().chain().join();
@@ -98,12 +97,22 @@ public final class Identities {
                     this::existsOrIsDesired);
         }
         Genesis genesis = live.isPresent() ? read(live.get()) : create();
-        requireSameChain(genesis);
         return members(
                 Optional.of(genesis),
                 genesis.hash().toHex(),
                 masternodes(genesis),
                 one -> isCurrentMember(genesis, one));
+    }
+
+    /** Checks it first: an adopted ConfigMap may be deleted with the network. */
+    private void adoptGenesis(ConfigMap live) throws IncidentException {
+        applier.requireAdoptable(live);
+        Genesis genesis = read(live);
+        if (network.getSpec().chain().join() == null) {
+            requireSameChain(genesis);
+        }
+        applier.adoptReplaced(
+                live, Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
     }
 
     /** Derives the members from the genesis and StatefulSets when {@link #ensure} fails, without checks or writes. */
