@@ -7,8 +7,9 @@ import java.util.Optional;
 
 /**
  * Checks that every live voter counts the same number of active masternodes, and at least the live and the checked
- * ones. It may count more, because a dead masternode stays active for three minutes. On a shared chain other owners can
- * cause differing counts, which then only delay the wave.
+ * ones. A dead masternode stays active for three minutes, but not on a node that has started since, so the counts may
+ * differ by the voters that are down. On a shared chain other owners can cause differing counts, which then only delay
+ * the wave.
  */
 final class MembershipGate implements Gate {
     @Override
@@ -29,11 +30,13 @@ final class MembershipGate implements Gate {
                                     .formatted(first.get().name(), counted, mesh.size()))
                     .about(first.get().name());
         }
+        int down = context.network().seatsHeld() - mesh.size();
         return GateContext.worst(
                 mesh,
                 other ->
                         active(context, other)
-                                .filter(theirs -> theirs != counted)
+                                .filter(theirs ->
+                                        theirs < mesh.size() || Math.abs(theirs - counted) > down)
                                 .map(theirs ->
                                         differs(other.name(), theirs, first.get().name(), counted))
                                 .map(message ->

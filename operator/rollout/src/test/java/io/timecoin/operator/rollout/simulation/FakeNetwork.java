@@ -267,6 +267,7 @@ public final class FakeNetwork {
     public void breakHost(String name, boolean broken) {
         FakeNode node = node(name);
         node.hostBroken = broken;
+        node.brokeAt = broken ? now : node.brokeAt;
         node.wasDisturbed = true;
         node.upAt = now.plus(FakeNode.START_TIME);
     }

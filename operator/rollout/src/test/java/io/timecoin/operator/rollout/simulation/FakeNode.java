@@ -54,6 +54,9 @@ final class FakeNode {
     /** Whether something other than its platform has stopped it since its last assignment. */
     boolean wasDisturbed;
 
+    /** When its host last failed. */
+    Instant brokeAt = Instant.EPOCH;
+
     FakeNode(String name, String pool, Tier tier, Optional<String> zone) {
         this.name = name;
         this.pool = pool;

@@ -187,10 +187,18 @@ record FakeObserver(
                         ? (int)
                                 nodes.stream()
                                         .filter(node ->
-                                                counted.contains(node.name) && node.isSynced(now))
+                                                counted.contains(node.name) && isActive(node, self))
                                         .count()
                         : 1;
         return new NodeStatus.Consensus(active, members.size(), quorum, self.height + 1, members);
+    }
+
+    /** A dead masternode stays active for three minutes, on the nodes that have had its last heartbeat. */
+    private boolean isActive(FakeNode node, FakeNode observer) {
+        return node.isSynced(now)
+                || (node.hostBroken
+                        && observer.upAt.isBefore(node.brokeAt)
+                        && now.isBefore(node.brokeAt.plus(Duration.ofMinutes(3))));
     }
 
     private List<NodeStatus.Peer> peers(FakeNode self) {
