@@ -41,7 +41,7 @@ record StoredPayments(
     private List<Transaction> finalFirst(Selection overflowed) {
         overflowed.taken.clear();
         Selection ordered = new Selection();
-        store.pending().filter(this::isFinal).forEach(ordered::add);
+        store.pending().filter(this::isFinal).forEach(ordered::addFinal);
         store.pending()
                 .filter(transaction -> isRecent(transaction) && !isFinal(transaction))
                 .forEach(ordered::add);
@@ -67,6 +67,12 @@ record StoredPayments(
         final List<Transaction> taken = new ArrayList<>();
         long bytes;
         boolean isComplete = true;
+
+        /** A running node admits final payments beyond the mempool's limits, so a start does too. */
+        void addFinal(Transaction transaction) {
+            bytes += Bincode.size(transaction);
+            taken.add(transaction);
+        }
 
         void add(Transaction transaction) {
             bytes += Bincode.size(transaction);
