@@ -3,10 +3,10 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.Optional;
 
@@ -17,13 +17,13 @@ final class AbortHandler {
     private AbortHandler() {}
 
     /** Turns the rollout into a rollback, or emits the refusal. The status then holds the result, not the annotation. */
-    static Step handle(ReconcileContext context) {
+    static PartialDecision handle(ReconcileContext context) {
         if (context.rollout().isEmpty()) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         RolloutStatus last = context.rollout().get();
         String value = context.input().annotations().get(AbortAnnotation.ANNOTATION);
-        Step noted = Step.of(context, RolloutState::noteAbortAnnotation);
+        PartialDecision noted = PartialDecision.of(context, RolloutState::noteAbortAnnotation);
         if (value == null || !AbortAnnotation.isPending(last, context.input().annotations())) {
             return noted;
         }
@@ -38,11 +38,11 @@ final class AbortHandler {
                 .orElseGet(() -> noted.then(next -> abort(next, last)));
     }
 
-    private static Step abort(ReconcileContext context, RolloutStatus rollout) {
+    private static PartialDecision abort(ReconcileContext context, RolloutStatus rollout) {
         String failure = rollout.failure();
         String cause = failure == null ? CAUSE : CAUSE + " after a failure: " + failure;
-        Step aborted =
-                Step.of(context, state -> state.abort(cause))
+        PartialDecision aborted =
+                PartialDecision.of(context, state -> state.abort(cause))
                         .emit(
                                 EventReason.ROLLOUT_ABORTED,
                                 "%s is aborted; the masternodes return to the stable revision of %s"

@@ -3,9 +3,9 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,36 +14,36 @@ import java.util.Optional;
  *
  * @param scaling the masternode that is joining or leaving
  */
-record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Step step) {
+record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, PartialDecision step) {
     /** Those before the transitions, also while the rollout is paused or has ended. */
-    static Step before(ReconcileContext context) {
-        return Step.of(context, RolloutState::countMissedSlots)
+    static PartialDecision before(ReconcileContext context) {
+        return PartialDecision.of(context, RolloutState::countMissedSlots)
                 .then(RestartRequests::adopt)
                 .then(AbortHandler::handle);
     }
 
     /** Those of a rollout in progress, before each evaluation of its phase. They may end or fail it. */
-    static Step during(ReconcileContext context) {
+    static PartialDecision during(ReconcileContext context) {
         return LostMasternodes.update(context)
                 .then(HaltedUpgrade::evaluate)
                 .then(RevisionFaults::find);
     }
 
     /** Those after the transitions, also during hibernation and without a rollout. */
-    static Duties after(Step rollout) {
+    static Duties after(PartialDecision rollout) {
         ReconcileContext context = rollout.context();
         Scaling.Progress scaling = Scaling.next(context);
         HibernatedNodes hibernated = HibernationPlanner.plan(context);
-        Step step =
+        PartialDecision step =
                 rollout.act(recreations(rollout))
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
-                        .followedBy(Step.of(context, RolloutState::recordKnownRules));
+                        .followedBy(PartialDecision.of(context, RolloutState::recordKnownRules));
         return new Duties(scaling.status(), hibernated, step);
     }
 
     /** A wave that assigns a deleted masternode a revision creates it anyway. */
-    private static List<Action.Recreate> recreations(Step rollout) {
+    private static List<Action.Recreate> recreations(PartialDecision rollout) {
         List<String> assigned =
                 rollout.actions().stream()
                         .filter(Action.Assign.class::isInstance)

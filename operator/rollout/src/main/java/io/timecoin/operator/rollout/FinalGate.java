@@ -5,11 +5,11 @@ import io.timecoin.operator.rollout.gates.GateReport;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.util.EnumSet;
 import java.util.Set;
@@ -28,17 +28,19 @@ final class FinalGate {
 
     private FinalGate() {}
 
-    static Step enter(ReconcileContext context, boolean keepSamples) {
-        Step entered = Step.of(context, RolloutState::enterFinalGate).then(ProgressDeadline::start);
+    static PartialDecision enter(ReconcileContext context, boolean keepSamples) {
+        PartialDecision entered =
+                PartialDecision.of(context, RolloutState::enterFinalGate)
+                        .then(ProgressDeadline::start);
         return keepSamples
                 ? entered
-                : entered.then(next -> Step.of(next, RolloutState::forgetSamples))
+                : entered.then(next -> PartialDecision.of(next, RolloutState::forgetSamples))
                         .waitFor(Obstacle.of("gates of the whole network"));
     }
 
-    static Step evaluate(ReconcileContext context) {
+    static PartialDecision evaluate(ReconcileContext context) {
         if (!Scopes.current(context).outdated(context.network()).isEmpty()) {
-            return Step.of(context, RolloutState::returnToWaves).to(new Move.NextWave());
+            return PartialDecision.of(context, RolloutState::returnToWaves).to(new Move.NextWave());
         }
         return GateChecks.sample(
                         context, GateChecks.of(context, GateChecks.wholeNetwork(context), true))
@@ -48,7 +50,7 @@ final class FinalGate {
                                 : completeWithExcused(passed));
     }
 
-    private static Step completeWithExcused(ReconcileContext context) {
+    private static PartialDecision completeWithExcused(ReconcileContext context) {
         Set<String> excused = GateChecks.gated(context, context.current().excused()::contains);
         GateReport report =
                 Gates.evaluate(
@@ -60,7 +62,7 @@ final class FinalGate {
                                 "masternodes down: " + problem + QuorumBudget.ADVICE,
                                 report.masternodes()))
                 .map(down ->
-                        Step.of(context, RolloutState::suspendDeadline)
+                        PartialDecision.of(context, RolloutState::suspendDeadline)
                                 .waitFor(down, WaitReason.MASTERNODES_DOWN))
                 .orElseGet(() -> RolloutEnd.complete(context));
     }

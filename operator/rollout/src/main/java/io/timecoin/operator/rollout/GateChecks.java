@@ -4,9 +4,9 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Step;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,10 +17,11 @@ final class GateChecks {
     private GateChecks() {}
 
     /** Takes a sample. Leaves the next move open once the gates have passed, and otherwise waits or fails. */
-    static Step sample(ReconcileContext context, GateContext gates) {
+    static PartialDecision sample(ReconcileContext context, GateContext gates) {
         Sampling sampling = Sampling.take(context.current(), gates);
-        Step sampled =
-                Step.of(context, state -> state.sample(sampling)).withGates(sampling.report());
+        PartialDecision sampled =
+                PartialDecision.of(context, state -> state.sample(sampling))
+                        .withGates(sampling.report());
         return sampling.isPassed()
                 ? sampled
                 : sampled.then(next -> ProgressDeadline.waitOrFail(next, gates, sampling.report()));

@@ -8,10 +8,10 @@ import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -30,21 +30,21 @@ final class HaltedUpgrade {
     private HaltedUpgrade() {}
 
     /** Overrides the gates, or leaves the next move open if they decide as usual. */
-    static Step evaluate(ReconcileContext context) {
+    static PartialDecision evaluate(ReconcileContext context) {
         if (context.stable().isEmpty()
                 || context.isRollback()
                 || context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
                 || !runsEverywhere(context)) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         if (isRecovered(context)) {
             return RolloutEnd.complete(context);
         }
         Network network = context.network();
         if (!wasHalted(context) || !lacksVoters(network)) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
-        return Step.of(context, RolloutState::suspendDeadline)
+        return PartialDecision.of(context, RolloutState::suspendDeadline)
                 .waitFor(
                         new Obstacle(
                                 QuorumBudget.describeWithAdvice(network),

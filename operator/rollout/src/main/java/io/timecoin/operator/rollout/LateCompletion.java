@@ -5,9 +5,9 @@ import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Step;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,18 +21,18 @@ final class LateCompletion {
     private LateCompletion() {}
 
     /** Ends the failed rollout successfully if every gate now passes for the whole network. */
-    static Step of(ReconcileContext context) {
+    static PartialDecision of(ReconcileContext context) {
         return context.unresolvedRollout()
                 .filter(rollout ->
                         rollout.step() == RolloutStep.FAILED || context.stable().isEmpty())
                 .map(failed -> of(context, Revision.of(failed.revision(), failed.image())))
-                .orElse(Step.of(context));
+                .orElse(PartialDecision.of(context));
     }
 
-    private static Step of(ReconcileContext context, Revision failed) {
+    private static PartialDecision of(ReconcileContext context, Revision failed) {
         Revision target = context.stable().orElse(failed);
         if (!isHealthy(context, target)) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         return target.id().equals(failed.id())
                 ? RolloutEnd.complete(context)

@@ -6,9 +6,9 @@ import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,11 +21,11 @@ final class LostMasternodes {
     private LostMasternodes() {}
 
     /** Excuses those whose Pod or host has gone, and gates again those that are back or crash. */
-    static Step update(ReconcileContext context) {
+    static PartialDecision update(ReconcileContext context) {
         RolloutStatus rollout = context.current();
         if (context.stable().isEmpty()
                 || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         List<String> back =
                 rollout.lostMasternodes().stream()
@@ -37,7 +37,7 @@ final class LostMasternodes {
                                 goneBeforeRestart(context))
                         .map(Masternode::name)
                         .toList();
-        Step step = Step.of(context, state -> state.lose(gone, back));
+        PartialDecision step = PartialDecision.of(context, state -> state.lose(gone, back));
         return gone.isEmpty()
                 ? step
                 : step.emit(

@@ -2,8 +2,8 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.util.Optional;
 
@@ -18,10 +18,10 @@ final class PausedRollout {
 
     private PausedRollout() {}
 
-    static Step holdIfPaused(ReconcileContext context) {
+    static PartialDecision holdIfPaused(ReconcileContext context) {
         boolean mustNotStop = context.input().workloads().lastCopies().isPresent();
         if (!context.isPaused() && !mustNotStop) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         if (context.active().isEmpty() && !context.isRolloutDue()) {
             return RolloutEnd.settle(context);
@@ -32,12 +32,12 @@ final class PausedRollout {
     }
 
     /** Keeps a due rollout from beginning while the window is closed. */
-    static Step holdForWindow(ReconcileContext context) {
+    static PartialDecision holdForWindow(ReconcileContext context) {
         Optional<String> opening =
                 MaintenanceWindow.opening(context, context.input().desired().id());
         return opening.isEmpty()
-                ? Step.of(context)
-                : Step.of(context)
+                ? PartialDecision.of(context)
+                : PartialDecision.of(context)
                         .to(
                                 new Move.Wait(
                                         WaitReason.OUTSIDE_WINDOW,
@@ -46,17 +46,17 @@ final class PausedRollout {
     }
 
     /** Suspends the rollout during hibernation. A completed one is not finalized, because no node is running. */
-    static Step holdForHibernation(ReconcileContext context) {
+    static PartialDecision holdForHibernation(ReconcileContext context) {
         return Preflight.cancel(context)
                 .then(next -> hold(next, "the network to resume", context.stable().isPresent()));
     }
 
-    private static Step hold(ReconcileContext context, String what, boolean resumes) {
+    private static PartialDecision hold(ReconcileContext context, String what, boolean resumes) {
         WaitReason reason =
                 context.input().spec().rollout().paused()
                         ? WaitReason.PAUSED
                         : WaitReason.IN_PROGRESS;
-        return Step.of(
+        return PartialDecision.of(
                         context,
                         state ->
                                 context.active().isPresent()

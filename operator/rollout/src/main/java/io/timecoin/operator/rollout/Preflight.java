@@ -10,11 +10,11 @@ import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,37 +45,41 @@ public final class Preflight {
     }
 
     /** Starts or continues the preflight. Leaves the next move open once the waves may begin. */
-    static Step evaluate(ReconcileContext context) {
+    static PartialDecision evaluate(ReconcileContext context) {
         return running(context.active())
                 .map(running -> evaluateResults(context, running))
                 .orElseGet(() ->
-                        context.current().preflight() == null ? start(context) : Step.of(context));
+                        context.current().preflight() == null
+                                ? start(context)
+                                : PartialDecision.of(context));
     }
 
     /** Ends a running preflight without a verdict. */
-    static Step skip(ReconcileContext context, String reason) {
+    static PartialDecision skip(ReconcileContext context, String reason) {
         return running(context.active()).isPresent()
-                ? Step.of(context, state -> state.endPreflight(PreflightStep.SKIPPED, reason))
+                ? PartialDecision.of(
+                                context, state -> state.endPreflight(PreflightStep.SKIPPED, reason))
                         .emit(
                                 EventReason.PREFLIGHT_SKIPPED,
                                 "the rollout continues without a preflight: " + reason)
-                : Step.of(context);
+                : PartialDecision.of(context);
     }
 
     /** Forgets a running preflight, so that its checks end, and start again when the rollout continues. */
-    static Step cancel(ReconcileContext context) {
+    static PartialDecision cancel(ReconcileContext context) {
         return running(context.active()).isPresent()
-                ? Step.of(context, RolloutState::forgetPreflight)
-                : Step.of(context);
+                ? PartialDecision.of(context, RolloutState::forgetPreflight)
+                : PartialDecision.of(context);
     }
 
-    private static Step start(ReconcileContext context) {
+    private static PartialDecision start(ReconcileContext context) {
         List<String> pools = poolsToCheck(context);
         return pools.isEmpty()
                         || context.input().preflight().isEmpty()
                         || context.stable().isEmpty()
-                ? Step.of(context)
-                : Step.of(context, state -> state.startPreflight(pools)).waitFor(checkOf(pools));
+                ? PartialDecision.of(context)
+                : PartialDecision.of(context, state -> state.startPreflight(pools))
+                        .waitFor(checkOf(pools));
     }
 
     /** A way back has run before. A requested restart has not: it is there to pick up a changed Secret or ConfigMap. */
@@ -91,7 +95,8 @@ public final class Preflight {
                 .toList();
     }
 
-    private static Step evaluateResults(ReconcileContext context, PreflightStatus running) {
+    private static PartialDecision evaluateResults(
+            ReconcileContext context, PreflightStatus running) {
         Map<String, PreflightResult> results = context.input().preflight().orElse(Map.of());
         List<String> pending = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
@@ -104,7 +109,7 @@ public final class Preflight {
                         skipped.add("pool " + pool + ": " + reason);
                 case PreflightResult.Failed(String message) -> {
                     String failure = "pool " + pool + ": " + message;
-                    return Step.of(
+                    return PartialDecision.of(
                                     context,
                                     state -> state.endPreflight(PreflightStep.FAILED, failure))
                             .to(new Move.Fail("preflight: " + failure));
@@ -113,13 +118,13 @@ public final class Preflight {
         }
 
         if (!pending.isEmpty() && context.now().isBefore(running.since().plus(TIMEOUT))) {
-            return Step.of(context).waitFor(checkOf(pending));
+            return PartialDecision.of(context).waitFor(checkOf(pending));
         }
         pending.forEach(pool -> skipped.add(timedOut(pool, results)));
         if (!skipped.isEmpty()) {
             return skip(context, skipped.getFirst());
         }
-        return Step.of(context, state -> state.endPreflight(PreflightStep.PASSED, null))
+        return PartialDecision.of(context, state -> state.endPreflight(PreflightStep.PASSED, null))
                 .emit(
                         EventReason.PREFLIGHT_PASSED,
                         "%s accepts the settings of %s"

@@ -5,10 +5,10 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 
@@ -23,46 +23,46 @@ final class RestartRequests {
      * Records the current requests where they differ without a new one: an earlier operator began the rollout, or ignored
      * them after an abort; or a StatefulSet was deleted with its request after the rollout had ended.
      */
-    static Step adopt(ReconcileContext context) {
+    static PartialDecision adopt(ReconcileContext context) {
         if (context.rollout()
                 .filter(last -> last.abortedAt() != null && last.servesRestarts() == null)
                 .isPresent()) {
-            return Step.of(context, RolloutState::adoptAbort);
+            return PartialDecision.of(context, RolloutState::adoptAbort);
         }
         boolean wasDeleted = context.active().isEmpty() && !context.toRecreate().isEmpty();
         return context.rollout()
                         .filter(last -> last.restartRequest() == null || wasDeleted)
                         .isPresent()
-                ? Step.of(context, RolloutState::coverRestartRequest)
-                : Step.of(context);
+                ? PartialDecision.of(context, RolloutState::coverRestartRequest)
+                : PartialDecision.of(context);
     }
 
     /** Lets a failed revision roll out again. One that a person has aborted stays aborted, so the stable one restarts. */
-    static Step retryAfterFailure(ReconcileContext context) {
+    static PartialDecision retryAfterFailure(ReconcileContext context) {
         if (!context.hasNewRestartRequest()) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         if (context.rollout().orElseThrow().abortedAt() == null) {
-            return Step.of(context, RolloutState::forgetFailure);
+            return PartialDecision.of(context, RolloutState::forgetFailure);
         }
         return context.unresolvedRollout()
                         .filter(last -> last.step() == RolloutStep.ROLLED_BACK)
                         .isPresent()
                 ? restartOnStable(context)
-                : Step.of(context);
+                : PartialDecision.of(context);
     }
 
     /**
      * Goes on to the restart that a failed rollout has not delivered, instead of ending its rollback. After an abort, nobody
      * wants that; and a newer request gets its own retry first.
      */
-    static Step afterRollback(ReconcileContext context) {
+    static PartialDecision afterRollback(ReconcileContext context) {
         return context.isRestartOnStable() || context.isAborting() || context.hasNewRestartRequest()
-                ? Step.of(context)
+                ? PartialDecision.of(context)
                 : restartOnStable(context);
     }
 
-    private static Step restartOnStable(ReconcileContext context) {
+    private static PartialDecision restartOnStable(ReconcileContext context) {
         Revision stable = context.stable().orElseThrow();
         List<Masternode> requested =
                 context.network()
@@ -72,11 +72,11 @@ final class RestartRequests {
                                         && one.hasTemplateOf(stable.id())
                                         && Roster.isWanted(context.input().spec(), one));
         if (requested.isEmpty() || context.input().preflight().isEmpty()) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         List<String> pools = requested.stream().map(Masternode::pool).distinct().toList();
         List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
-        return Step.of(
+        return PartialDecision.of(
                         context,
                         state ->
                                 state.rollBack(down, LostMasternodes.restarting(context))
@@ -91,15 +91,16 @@ final class RestartRequests {
     }
 
     /** Takes the rollout in progress back to its preflight for a new request. */
-    static Step duringRollout(ReconcileContext context) {
+    static PartialDecision duringRollout(ReconcileContext context) {
         if (!context.hasNewRestartRequest() || context.isRollback()) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         if (context.phase() instanceof RolloutPhase.BeforeWaves) {
-            return Step.of(context, state -> state.forgetPreflight().coverRestartRequest());
+            return PartialDecision.of(
+                    context, state -> state.forgetPreflight().coverRestartRequest());
         }
         return context.current().onHaltedChain()
-                ? Step.of(context, RolloutState::coverRestartRequest)
+                ? PartialDecision.of(context, RolloutState::coverRestartRequest)
                 : RolloutStart.supersede(context, "a restart was requested");
     }
 }

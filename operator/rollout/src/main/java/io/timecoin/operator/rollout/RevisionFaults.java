@@ -8,11 +8,11 @@ import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,8 +25,8 @@ final class RevisionFaults {
     private RevisionFaults() {}
 
     /** Fails a rollout that has begun its waves and has such a fault, or has lost the quorum. */
-    static Step find(ReconcileContext context) {
-        Step step = Step.of(context);
+    static PartialDecision find(ReconcileContext context) {
+        PartialDecision step = PartialDecision.of(context);
         if (context.isRestartOnStable()) {
             return lostQuorum(context).map(fault -> step.to(new Move.Fail(fault))).orElse(step);
         }

@@ -6,11 +6,11 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.status.StatusBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Runs the rollout state machine: derives the next step from the spec, the observed network and the stored status.
  *
  * <p>{@link RolloutPhase} names the states, and {@link RolloutState} makes the transitions between them. Each part of the machine gets a read-only
- * {@link ReconcileContext}, and returns a {@link Step}. {@link Duties} has what is done in every phase.
+ * {@link ReconcileContext}, and returns a {@link PartialDecision}. {@link Duties} has what is done in every phase.
  *
  * <p>{@link RolloutStart} runs the phases before the waves, {@link Waves} the waves and the hold, and
  * {@link FinalGate} the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends either.
@@ -50,13 +50,13 @@ public final class Rollout {
      */
     public static Decision decide(
             TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now) {
-        Step step =
+        PartialDecision step =
                 begin(new ReconcileContext(ReconcileInput.of(desired, observed, previous, now)));
         while (!(step.move() instanceof Move.Wait wait)) {
             step = step.followedBy(execute(step.context(), step.move()));
         }
         Duties duties = Duties.after(step);
-        Step done = duties.step();
+        PartialDecision done = duties.step();
         ReconcileContext context = done.context();
 
         TimeNetworkStatus status =
@@ -78,9 +78,9 @@ public final class Rollout {
                 done.gates());
     }
 
-    private static Step begin(ReconcileContext context) {
+    private static PartialDecision begin(ReconcileContext context) {
         if (context.network().masternodes().isEmpty()) {
-            return Step.of(context).to(new Move.Wait());
+            return PartialDecision.of(context).to(new Move.Wait());
         }
         if (context.input().hibernation().isPresent()) {
             return PausedRollout.holdForHibernation(context);
@@ -90,7 +90,7 @@ public final class Rollout {
                 .then(next -> next.active().isPresent() ? proceed(next) : idle(next));
     }
 
-    private static Step idle(ReconcileContext context) {
+    private static PartialDecision idle(ReconcileContext context) {
         return RestartRequests.retryAfterFailure(context)
                 .then(next ->
                         next.isRolloutDue()
@@ -98,8 +98,8 @@ public final class Rollout {
                                 : LateCompletion.of(next).then(RolloutEnd::settle));
     }
 
-    private static Step proceed(ReconcileContext context) {
-        return Step.of(context, RolloutState::resume)
+    private static PartialDecision proceed(ReconcileContext context) {
+        return PartialDecision.of(context, RolloutState::resume)
                 .then(CanaryHold::checkAnnotation)
                 .then(next ->
                         isSuperseded(next)
@@ -117,9 +117,9 @@ public final class Rollout {
         return !finishesAbort && !context.current().revision().equals(desired);
     }
 
-    private static Step execute(ReconcileContext context, Move move) {
+    private static PartialDecision execute(ReconcileContext context, Move move) {
         return switch (move) {
-            case Move.Wait wait -> Step.of(context).to(wait);
+            case Move.Wait wait -> PartialDecision.of(context).to(wait);
             case Move.Evaluate() -> Duties.during(context).then(Rollout::evaluatePhase);
             case Move.NextWave() -> Waves.next(context);
             case Move.ToFinalGate(boolean keepSamples) -> FinalGate.enter(context, keepSamples);
@@ -127,7 +127,7 @@ public final class Rollout {
         };
     }
 
-    private static Step evaluatePhase(ReconcileContext context) {
+    private static PartialDecision evaluatePhase(ReconcileContext context) {
         return switch (context.phase()) {
             case RolloutPhase.BeforeWaves _ -> RolloutStart.decideStrategy(context);
             case RolloutPhase.RestartPreflight _ -> Preflight.evaluate(context);
@@ -135,7 +135,7 @@ public final class Rollout {
                     Waves.evaluate(context);
             case RolloutPhase.FinalGate _, RolloutPhase.RollbackFinalGate _ ->
                     FinalGate.evaluate(context);
-            case RolloutPhase.Ended _ -> Step.of(context).to(new Move.Wait());
+            case RolloutPhase.Ended _ -> PartialDecision.of(context).to(new Move.Wait());
         };
     }
 

@@ -5,9 +5,9 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
@@ -22,7 +22,7 @@ final class RolloutEnd {
 
     private RolloutEnd() {}
 
-    static Step complete(ReconcileContext context) {
+    static PartialDecision complete(ReconcileContext context) {
         RolloutStatus rollout = context.rollout().orElseThrow();
         String message =
                 "%s runs on %s after %s in %s; %s missed"
@@ -34,28 +34,28 @@ final class RolloutEnd {
                                 MessageText.of(
                                         Duration.between(rollout.startedAt(), context.now())),
                                 MessageText.count(rollout.missedSlots(), "slot"));
-        return Step.of(context, RolloutState::complete)
+        return PartialDecision.of(context, RolloutState::complete)
                 .emit(EventReason.ROLLOUT_COMPLETE, message)
                 .to(new Move.Wait());
     }
 
-    static Step rolledBack(ReconcileContext context) {
+    static PartialDecision rolledBack(ReconcileContext context) {
         String restored = context.stable().orElseThrow().image();
         String failure = RolloutText.failure(context.rollout().orElseThrow());
-        return Step.of(context, RolloutState::endRolledBack)
+        return PartialDecision.of(context, RolloutState::endRolledBack)
                 .emit(EventReason.ROLLED_BACK, restored + " runs again; " + failure)
                 .to(new Move.Wait());
     }
 
     /** Runs between rollouts: finalizes a just completed one, and clears a failed revision that left the spec. */
-    static Step settle(ReconcileContext context) {
+    static PartialDecision settle(ReconcileContext context) {
         boolean hasFailed = context.history().hasFailed(context.input().desired().id());
-        return Step.of(context, state -> hasFailed ? state : state.forgetFailure())
+        return PartialDecision.of(context, state -> hasFailed ? state : state.forgetFailure())
                 .then(RolloutEnd::finalizeUpgrade)
                 .to(new Move.Wait());
     }
 
-    private static Step finalizeUpgrade(ReconcileContext context) {
+    private static PartialDecision finalizeUpgrade(ReconcileContext context) {
         Optional<Instant> completed =
                 context.rollout()
                         .filter(last ->
@@ -63,10 +63,10 @@ final class RolloutEnd {
                         .map(last ->
                                 Objects.requireNonNullElse(last.completedAt(), last.startedAt()));
         if (completed.isEmpty()) {
-            return Step.of(context);
+            return PartialDecision.of(context);
         }
         boolean isRepeated = context.now().isBefore(completed.get().plus(FINALIZE_FOR));
-        return Step.of(context, state -> isRepeated ? state : state.finalizeUpgrade())
+        return PartialDecision.of(context, state -> isRepeated ? state : state.finalizeUpgrade())
                 .act(
                         context.network().masternodes().stream()
                                 .map(one -> new Action.FinalizeUpgrade(one.name()))

@@ -7,11 +7,11 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
 
@@ -30,13 +30,13 @@ import java.util.List;
 final class RolloutFailureHandler {
     private RolloutFailureHandler() {}
 
-    static Step handle(ReconcileContext context, Move.Fail fail) {
+    static PartialDecision handle(ReconcileContext context, Move.Fail fail) {
         Obstacle cause = fail.cause();
         if (context.isRestartOnStable()) {
             return handleRestart(context, cause);
         }
         if (context.isRollback()) {
-            return Step.of(
+            return PartialDecision.of(
                             context,
                             state -> state.failAgain("the rollback failed", cause).endFailed())
                     .emit(
@@ -50,7 +50,7 @@ final class RolloutFailureHandler {
                 rollout.wave() == 0
                         ? "before its first wave"
                         : "in wave %d of %d".formatted(rollout.wave(), rollout.waves());
-        return Step.of(context, state -> state.fail(cause))
+        return PartialDecision.of(context, state -> state.fail(cause))
                 .emit(
                         EventReason.ROLLOUT_FAILED,
                         "%s failed %s: %s"
@@ -59,12 +59,12 @@ final class RolloutFailureHandler {
     }
 
     /** A restart that its preflight refuses has stopped no masternode, so the network is rolled back as before. */
-    private static Step handleRestart(ReconcileContext context, Obstacle cause) {
+    private static PartialDecision handleRestart(ReconcileContext context, Obstacle cause) {
         String what = "the restart on the stable revision failed";
         boolean isRefused =
                 RolloutPhase.restartPreflight(context.current()).orElseThrow().step()
                         == PreflightStep.FAILED;
-        return Step.of(
+        return PartialDecision.of(
                         context,
                         state ->
                                 isRefused
@@ -74,7 +74,7 @@ final class RolloutFailureHandler {
                 .to(new Move.Wait());
     }
 
-    private static Step stopOrRollBack(ReconcileContext context, boolean onlyUnknown) {
+    private static PartialDecision stopOrRollBack(ReconcileContext context, boolean onlyUnknown) {
         boolean canReturn =
                 context.stable().isPresent()
                         && !context.history().isStable(context.current().revision());
@@ -88,25 +88,27 @@ final class RolloutFailureHandler {
                         && !moved.isEmpty()
                         && moved.stream().allMatch(context.network()::isLive);
         if (onlyUnknown || ((pause || leavesAlone) && canReturn)) {
-            return Step.of(context, RolloutState::endPaused)
+            return PartialDecision.of(context, RolloutState::endPaused)
                     .emit(
                             EventReason.ROLLOUT_PAUSED,
                             "the rollout is stopped until the spec changes; set rollout.restartAt to retry")
                     .to(new Move.Wait());
         }
         if (!canReturn) {
-            return Step.of(context, RolloutState::endFailed).to(new Move.Wait());
+            return PartialDecision.of(context, RolloutState::endFailed).to(new Move.Wait());
         }
         return isBeforeWaves && moved.isEmpty()
                 ? RestartRequests.afterRollback(context)
                         .then(next ->
-                                Step.of(next, RolloutState::endRolledBack).to(new Move.Wait()))
+                                PartialDecision.of(next, RolloutState::endRolledBack)
+                                        .to(new Move.Wait()))
                 : beginRollback(context).to(new Move.NextWave());
     }
 
     /** Turns the last rollout into a rollback. It need not touch those on the stable revision, so it does not wait for them. */
-    static Step beginRollback(ReconcileContext context) {
+    static PartialDecision beginRollback(ReconcileContext context) {
         List<String> down = LostMasternodes.downOnStable(context).map(Masternode::name).toList();
-        return Step.of(context, state -> state.rollBack(down, LostMasternodes.restarting(context)));
+        return PartialDecision.of(
+                context, state -> state.rollBack(down, LostMasternodes.restarting(context)));
     }
 }

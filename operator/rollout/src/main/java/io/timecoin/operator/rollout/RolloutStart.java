@@ -12,11 +12,11 @@ import io.timecoin.operator.rollout.plan.WaveLimits;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.Step;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
@@ -39,7 +39,7 @@ final class RolloutStart {
 
     private RolloutStart() {}
 
-    static Step begin(ReconcileContext context) {
+    static PartialDecision begin(ReconcileContext context) {
         return begin(
                 context, one -> !isFailedCanary(context, one) && !hasFailedRestart(context, one));
     }
@@ -67,10 +67,10 @@ final class RolloutStart {
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
-    static Step supersede(ReconcileContext context, String cause) {
+    static PartialDecision supersede(ReconcileContext context, String cause) {
         RolloutStatus old = context.current();
         String desired = context.input().desired().image();
-        return Step.of(context, state -> state.supersede(cause))
+        return PartialDecision.of(context, state -> state.supersede(cause))
                 .emit(
                         EventReason.ROLLOUT_SUPERSEDED,
                         "%s is superseded by %s in wave %d of %d"
@@ -82,33 +82,35 @@ final class RolloutStart {
                 .then(next -> begin(next, one -> old.excused().contains(one.name())));
     }
 
-    private static Step begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
+    private static PartialDecision begin(
+            ReconcileContext context, Predicate<Masternode> mayBeExcused) {
         List<String> excused =
                 context.network().masternodes(context.network()::isDown).stream()
                         .filter(mayBeExcused)
                         .map(Masternode::name)
                         .toList();
         List<String> restarting = LostMasternodes.restarting(context);
-        Step begun = Step.of(context, state -> state.begin(excused, restarting));
+        PartialDecision begun =
+                PartialDecision.of(context, state -> state.begin(excused, restarting));
         return KnownRules.refusal(context.input().previous(), context.input().desired().image())
                 .map(refusal -> begun.to(new Move.Fail(refusal)))
                 .orElse(begun);
     }
 
     /** Chooses the strategy, or waits for the preflight, or while the chain's liveness is in doubt. */
-    static Step decideStrategy(ReconcileContext context) {
+    static PartialDecision decideStrategy(ReconcileContext context) {
         if (needsNoBlocks(context)) {
-            return Step.of(context, state -> state.excuseNone(!isFirstStart(context)))
+            return PartialDecision.of(context, state -> state.excuseNone(!isFirstStart(context)))
                     .then(next -> Preflight.skip(next, "the chain has halted"))
                     .then(RolloutStart::beginWaves);
         }
         return context.input().chain().liveness() == ChainLiveness.DOUBTFUL
-                ? Step.of(context).waitFor(QuorumBudget.obstacle(context.network()))
+                ? PartialDecision.of(context).waitFor(QuorumBudget.obstacle(context.network()))
                 : Preflight.evaluate(context).then(RolloutStart::beginWaves);
     }
 
-    private static Step beginWaves(ReconcileContext context) {
-        return Step.of(context, state -> state.chooseStrategy(strategy(context)))
+    private static PartialDecision beginWaves(ReconcileContext context) {
+        return PartialDecision.of(context, state -> state.chooseStrategy(strategy(context)))
                 .then(RolloutStart::announce)
                 .to(new Move.NextWave());
     }
@@ -130,7 +132,7 @@ final class RolloutStart {
                 && context.network().live() < context.network().quorum().votes();
     }
 
-    private static Step announce(ReconcileContext context) {
+    private static PartialDecision announce(ReconcileContext context) {
         boolean firstStart = isFirstStart(context);
         WaveLimits limits = context.limits();
         List<List<String>> waves = Planner.plan(context.network(), Scopes.current(context), limits);
@@ -139,8 +141,8 @@ final class RolloutStart {
                     case PARALLEL, ONE_BY_ONE -> "in " + MessageText.count(waves.size(), "wave");
                     case ALL_AT_ONCE -> "all at once" + (firstStart ? ", the first start" : "");
                 };
-        Step step =
-                Step.of(context)
+        PartialDecision step =
+                PartialDecision.of(context)
                         .emit(
                                 EventReason.ROLLOUT_STARTED,
                                 "%s rolls out to %s %s%s"

@@ -15,11 +15,11 @@ import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.DroppedMasternodes;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
-import io.timecoin.operator.rollout.reconcile.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,17 +56,19 @@ final class Scaling {
      *
      * @param status the masternode that is joining or leaving, if any
      */
-    record Progress(Optional<ScalingStatus> status, Step step) {}
+    record Progress(Optional<ScalingStatus> status, PartialDecision step) {}
 
     /** Performs the next step. */
     static Progress next(ReconcileContext context) {
         Optional<ScalingStatus> stored = Optional.ofNullable(context.input().previous().scaling());
         Optional<String> hold = blockedBy(context);
         if (hold.isPresent()) {
-            return new Progress(stored.map(known -> waiting(known, hold.get())), Step.of(context));
+            return new Progress(
+                    stored.map(known -> waiting(known, hold.get())), PartialDecision.of(context));
         }
-        Step reported =
-                stored.map(before -> reportIfDone(context, before)).orElse(Step.of(context));
+        PartialDecision reported =
+                stored.map(before -> reportIfDone(context, before))
+                        .orElse(PartialDecision.of(context));
         return handingOver(context.input(), stored)
                 .or(() -> choose(context.input(), stored, joinersNow(context)))
                 .map(chosen -> step(reported, chosen, stored))
@@ -157,11 +159,11 @@ final class Scaling {
     }
 
     /** Emits an event if the registration or deregistration took effect since the status was stored. */
-    private static Step reportIfDone(ReconcileContext context, ScalingStatus before) {
+    private static PartialDecision reportIfDone(ReconcileContext context, ScalingStatus before) {
         String name = before.masternode();
         boolean counted = isAmong(context.input().roster().registered(), name);
         String quorum = QuorumBudget.describe(context.network());
-        Step step = Step.of(context);
+        PartialDecision step = PartialDecision.of(context);
         return switch (before.step()) {
             case SYNCING, JOINING ->
                     counted
@@ -220,7 +222,8 @@ final class Scaling {
         return stored.filter(known -> known.masternode().equals(masternode.name())).isPresent();
     }
 
-    private static Progress step(Step before, Masternode chosen, Optional<ScalingStatus> stored) {
+    private static Progress step(
+            PartialDecision before, Masternode chosen, Optional<ScalingStatus> stored) {
         ReconcileContext context = before.context();
         ScalingStep step = stepOf(context, chosen);
         Optional<ScalingStatus> same =

@@ -23,7 +23,7 @@ public sealed interface Move {
         }
     }
 
-    /** Goes on: with the next part of a {@link Step}, or else by evaluating the rollout in its phase. */
+    /** Goes on: with the next part of a {@link PartialDecision}, or else by evaluating the rollout in its phase. */
     record Evaluate() implements Move {}
 
     /** Plans the next wave. */

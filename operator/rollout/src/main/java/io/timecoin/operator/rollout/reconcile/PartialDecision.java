@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param context the view of the rollout after it
  * @param gates the gate results, if it evaluated the gates
  */
-public record Step(
+public record PartialDecision(
         ReconcileContext context,
         List<RolloutEvent> events,
         List<Action> actions,
@@ -21,23 +21,25 @@ public record Step(
         Move move) {
 
     /** Returns a step that changes nothing, and leaves the next move open. */
-    public static Step of(ReconcileContext context) {
-        return new Step(context, List.of(), List.of(), Optional.empty(), new Move.Evaluate());
+    public static PartialDecision of(ReconcileContext context) {
+        return new PartialDecision(
+                context, List.of(), List.of(), Optional.empty(), new Move.Evaluate());
     }
 
     /** Returns a step that makes a transition, and leaves the next move open. */
-    public static Step of(ReconcileContext context, UnaryOperator<RolloutState> transition) {
+    public static PartialDecision of(
+            ReconcileContext context, UnaryOperator<RolloutState> transition) {
         return of(context.after(transition));
     }
 
     /** Continues with another part, unless this one has chosen a move. */
-    public Step then(Function<ReconcileContext, Step> part) {
+    public PartialDecision then(Function<ReconcileContext, PartialDecision> part) {
         return move instanceof Move.Evaluate ? followedBy(part.apply(context)) : this;
     }
 
     /** Appends a step that began with the view after this one. */
-    public Step followedBy(Step later) {
-        return new Step(
+    public PartialDecision followedBy(PartialDecision later) {
+        return new PartialDecision(
                 later.context,
                 concat(events, later.events),
                 concat(actions, later.actions),
@@ -45,8 +47,8 @@ public record Step(
                 later.move);
     }
 
-    public Step emit(EventReason reason, String message) {
-        return new Step(
+    public PartialDecision emit(EventReason reason, String message) {
+        return new PartialDecision(
                 context,
                 concat(events, List.of(new RolloutEvent(reason, message))),
                 actions,
@@ -54,29 +56,29 @@ public record Step(
                 move);
     }
 
-    public Step act(List<? extends Action> more) {
-        return new Step(context, events, concat(actions, more), gates, move);
+    public PartialDecision act(List<? extends Action> more) {
+        return new PartialDecision(context, events, concat(actions, more), gates, move);
     }
 
-    public Step withGates(GateReport report) {
-        return new Step(context, events, actions, Optional.of(report), move);
+    public PartialDecision withGates(GateReport report) {
+        return new PartialDecision(context, events, actions, Optional.of(report), move);
     }
 
-    public Step to(Move next) {
-        return new Step(context, events, actions, gates, next);
+    public PartialDecision to(Move next) {
+        return new PartialDecision(context, events, actions, gates, next);
     }
 
     /** Records what the rollout waits for, and ends this reconcile's transitions. */
-    public Step waitFor(Obstacle what, WaitReason reason) {
+    public PartialDecision waitFor(Obstacle what, WaitReason reason) {
         return followedBy(of(context, state -> state.waitFor(what)).to(new Move.Wait(reason)));
     }
 
-    public Step waitFor(Obstacle what) {
+    public PartialDecision waitFor(Obstacle what) {
         return waitFor(what, WaitReason.IN_PROGRESS);
     }
 
     /** Gives a wait another reason; any other move stays. */
-    public Step because(WaitReason reason) {
+    public PartialDecision because(WaitReason reason) {
         return move instanceof Move.Wait ? to(new Move.Wait(reason)) : this;
     }
 
