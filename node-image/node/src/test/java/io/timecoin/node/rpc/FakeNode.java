@@ -97,7 +97,7 @@ public final class FakeNode implements NodeQuery {
             {"nodeId":"%2$s","name":"free-0","live":false,"tookOver":true,"departing":true,"silentSeconds":60}],\
             "standbys":[{"nodeId":"%4$s","name":"guest-0","endorsed":false,"unseated":false,"atHead":true,\
             "lastHeartbeat":"2026-11-20T10:00:10Z","absentSeconds":0,"waitsFor":"an endorsement by this node's owner"}],\
-            "endorses":["%1$s"]},\
+            "endorses":["%1$s"],"firstSet":0,"frozenUntil":null},\
             "join":"time-join:testnet/%3$s/0/%3$s/seed.example:24100"}\
             """
                     .formatted(
