@@ -18,6 +18,7 @@ import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +40,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
             boolean isNew = mark(set).isEmpty();
             if (claim(set).isEmpty()) {
                 relabelClaim(set);
-            } else if (isReady(set) && (isNew || (canResync && isReplaced(set)))) {
+            } else if (isReady(masternode(set)) && (isNew || (canResync && isReplaced(set)))) {
                 claim(set)
                         .ifPresent(claim -> {
                             String id = idOf(claim);
@@ -73,10 +74,18 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
      * so the volume counts as lost, unless the network is still starting for the first time.
      */
     public Optional<String> markOfRecreated(String masternode) {
-        boolean hasStarted = network.getStatus() != null && network.getStatus().stable() != null;
+
         return cluster.claim(masternode)
                 .flatMap(VolumeLoss::mark)
-                .or(() -> Optional.of(NO_VOLUME).filter(_ -> hasStarted));
+                .or(() -> Optional.of(NO_VOLUME).filter(_ -> hasStarted()));
+    }
+
+    /** A network whose first rollout has not passed its gates may have blocks too. */
+    private boolean hasStarted() {
+        TimeNetworkStatus status = network.getStatus();
+        return status != null
+                && (status.stable() != null
+                        || (status.chain() != null && status.chain().height() > 0));
     }
 
     /** The condition, while a volume is lost. */
@@ -91,10 +100,10 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                                 ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_LOST, message));
     }
 
-    /** Says what to do while the chain exists only on deleted volumes. No Pod may be stopped meanwhile. */
+    /** Says what to do while the chain exists only on deleted volumes. No Pod may be stopped meanwhile. The volume of a masternode that is not ready may lack any number of blocks. */
     public Optional<String> lastCopies() {
         List<String> copies = onDeletedVolumes();
-        return copies.isEmpty() || hasLastingCopy()
+        return copies.isEmpty() || hasLastingCopy(this::isReady)
                 ? Optional.empty()
                 : Optional.of(
                         "the chain is only on deleted claims, whose data lasts until their Pods stop: %s. To save it, %s; see docs/troubleshoot.md. Until then, rollouts, hibernation and evictions stop no Pod"
@@ -138,9 +147,15 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     /** Whether other owners have the chain, or a volume that has held it and is not being deleted. */
     private boolean hasLastingCopy() {
+        return hasLastingCopy(_ -> true);
+    }
+
+    private boolean hasLastingCopy(Predicate<String> counts) {
         return network.getSpec().chain().join() != null
-                || sets().stream().anyMatch(set -> mark(set).isPresent() && loss(set).isEmpty())
-                || withPods().anyMatch(this::isOrphanOnMarkedVolume);
+                || sets().stream()
+                        .filter(set -> counts.test(masternode(set)))
+                        .anyMatch(set -> mark(set).isPresent() && loss(set).isEmpty())
+                || withPods().filter(counts).anyMatch(this::isOrphanOnMarkedVolume);
     }
 
     /** A Pod outlives its StatefulSet after {@code kubectl delete --cascade=orphan}. */
@@ -221,8 +236,8 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         return mark(claim).orElse(claim.getMetadata().getUid());
     }
 
-    private boolean isReady(StatefulSet set) {
-        return cluster.pod(masternode(set)).filter(Readiness::isPodReady).isPresent();
+    private boolean isReady(String masternode) {
+        return cluster.pod(masternode).filter(Readiness::isPodReady).isPresent();
     }
 
     private Optional<PersistentVolumeClaim> claim(StatefulSet set) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.StubApi;
@@ -77,8 +78,29 @@ class VolumeLossTest {
         claim("gold-1", MARKED);
         assertThat(advice()).contains("testnet-gold-0-0");
 
-        pod("gold-1", "");
+        readyPod("gold-1");
         assertThat(volumes().lastCopies()).isEmpty();
+    }
+
+    @Test
+    void theVolumeOfAMasternodeThatIsDownIsNoCopyOfTheNewestBlocks() {
+        onDeletedClaim("gold-0", "");
+        set("gold-1");
+        claim("gold-1", MARKED);
+
+        assertThat(advice()).contains("Pods stop: testnet-gold-0-0.");
+
+        readyPod("gold-1");
+        assertThat(volumes().lastCopies()).isEmpty();
+    }
+
+    @Test
+    void aVolumeIsLostAlsoIfTheFirstRolloutHasNotPassedItsGates() {
+        claim("gold-0", "uid: new");
+        applier.network()
+                .setStatus(Serialization.unmarshal("chain: {height: 7}", TimeNetworkStatus.class));
+
+        assertThat(volumes().markOfRecreated("gold-0")).contains("lost");
     }
 
     @Test
@@ -142,6 +164,15 @@ class VolumeLossTest {
 
     private void pod(String name, String metadata) {
         add(Pod.class, "testnet-" + name + "-0", name, metadata, "status: {phase: Running}");
+    }
+
+    private void readyPod(String name) {
+        add(
+                Pod.class,
+                "testnet-" + name + "-0",
+                name,
+                "",
+                "status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}");
     }
 
     private <T extends HasMetadata> T add(
