@@ -22,6 +22,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.sync.BlockSource;
 import java.time.Duration;
@@ -70,6 +71,7 @@ public final class VirtualDisk {
     private long rebuiltFor;
     private RecoveryState recovery = RecoveryState.NONE;
     private Optional<PendingRewind> rewind = Optional.empty();
+    private RewindWitnesses rewindWitnesses = RewindWitnesses.NONE;
     private long missedSlots;
     private Map<PublicKey, Duration> absences = Map.of();
     private ChainState head;
@@ -102,6 +104,7 @@ public final class VirtualDisk {
         }
         payments.keepOnlySigningState(height(), head.hash());
         rewind = Optional.empty();
+        rewindWitnesses = RewindWitnesses.NONE;
         startAtGenesis();
     }
 
@@ -217,6 +220,7 @@ public final class VirtualDisk {
         recordBefore = snapshot.recordBefore;
         recovery = snapshot.recovery;
         rewind = snapshot.rewind;
+        rewindWitnesses = snapshot.rewindWitnesses;
     }
 
     /** Overrides the head's membership, although no block produces it. */
@@ -264,6 +268,7 @@ public final class VirtualDisk {
             case Write.SavePayment(Transaction transaction) -> payments.savePayment(transaction);
             case Write.SaveRewind(var declared) ->
                     rewind = declared.map(kept -> PendingRewind.fromBytes(kept.toBytes()));
+            case Write.SaveRewindWitnesses(var witnesses) -> rewindWitnesses = witnesses;
             case Write.ClearReported() -> payments.clearReported();
             case Write.Abstain(long through) -> payments.abstain(through);
             case Write.Adopted(long set) -> payments.adopt(set);
@@ -357,7 +362,8 @@ public final class VirtualDisk {
                 outpoint -> Optional.ofNullable(unspent.get(outpoint)),
                 payments,
                 recovery,
-                rewind);
+                rewind,
+                rewindWitnesses);
     }
 
     /** Returns the output if it is unspent. */

@@ -162,6 +162,12 @@ class RewindTest {
                 .isTrue();
         assertThat(full.core().finality().contents().pending()).isEmpty();
         assertThat(full.core().finality().contents().certificate(dropped.txid())).isEmpty();
+
+        full.crash();
+        network.start(full);
+        network.run(SOON);
+        assertThat(full.status().readiness().conflicts()).as("after a restart").isTrue();
+        assertThat(full.core().finality().contents().certificate(dropped.txid())).isEmpty();
     }
 
     @Test

@@ -48,6 +48,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.simulated.StubSignatures;
@@ -111,7 +112,8 @@ public final class UnconnectedNode {
                         this::coin,
                         new MemoryFinalityStore(),
                         RecoveryState.NONE,
-                        Optional.empty());
+                        Optional.empty(),
+                        RewindWitnesses.NONE);
         PublicKey own = key(3).publicKey();
         step.begin(genesis.slotTime(1));
 

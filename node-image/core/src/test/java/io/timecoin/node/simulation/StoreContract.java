@@ -21,6 +21,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
+import io.timecoin.node.recovery.RewindWitnesses;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -447,6 +448,20 @@ public abstract class StoreContract<S> {
         write(store, List.of(new Write.SaveRewind(begun)));
         resync(store);
         assertThat(start(store).rewind()).isEmpty();
+    }
+
+    @Test
+    void theWitnessesOfARewindLastUntilARepair() {
+        S store = started();
+        commitEmpty(store, 2);
+        RewindWitnesses witnesses =
+                new RewindWitnesses(List.of(PublicKey.fromHex("11".repeat(PublicKey.LENGTH))));
+
+        write(store, List.of(new Write.SaveRewindWitnesses(witnesses)));
+        assertThat(start(store).rewindWitnesses()).isEqualTo(witnesses);
+
+        resync(store);
+        assertThat(start(store).rewindWitnesses()).isEqualTo(RewindWitnesses.NONE);
     }
 
     @Test

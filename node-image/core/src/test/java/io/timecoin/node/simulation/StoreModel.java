@@ -23,6 +23,7 @@ import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,6 +60,7 @@ final class StoreModel {
     private RecoveryState recovery = RecoveryState.NONE;
     private Map<PublicKey, Duration> absences = new TreeMap<>();
     private Optional<PendingRewind> rewind = Optional.empty();
+    private RewindWitnesses rewindWitnesses = RewindWitnesses.NONE;
     private long adopted;
     private long abstainsThrough;
     private long missedSlots;
@@ -104,6 +106,7 @@ final class StoreModel {
                 pending.put(payment.txid(), payment);
             }
             case Write.SaveRewind(var declared) -> rewind = declared;
+            case Write.SaveRewindWitnesses(var witnesses) -> rewindWitnesses = witnesses;
             case Write.ClearReported() -> reported.clear();
             case Write.Adopted(long set) -> adopted = set;
             case Write.Abstain(long through) -> abstainsThrough = through;
@@ -176,6 +179,7 @@ final class StoreModel {
         assertThat(found.record().map(ConsensusRecord::toBytes)).isEqualTo(record);
         assertThat(found.recovery()).isEqualTo(recovery);
         assertThat(found.rewind()).isEqualTo(rewind);
+        assertThat(found.rewindWitnesses()).isEqualTo(rewindWitnesses);
         assertThat(found.absences()).isEqualTo(absences);
         assertThat(found.missedSlots()).isEqualTo(missedSlots);
         assertThat(found.rebuiltFor()).isEqualTo(rebuiltFor);

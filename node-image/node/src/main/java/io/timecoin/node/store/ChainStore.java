@@ -145,7 +145,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 ledger,
                 ledger,
                 ledger.recovery(),
-                ledger.rewind());
+                ledger.rewind(),
+                ledger.rewindWitnesses());
     }
 
     private ChainState writeGenesis(Genesis genesis) {

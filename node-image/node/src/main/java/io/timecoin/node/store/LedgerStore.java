@@ -19,6 +19,7 @@ import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
@@ -59,6 +60,9 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Stored with the consensus record, so that it stays out of backups. */
     static final Bytes REWIND = Bytes.utf8("pending-rewind");
+
+    /** Stored with the consensus record too. */
+    static final Bytes REWIND_WITNESSES = Bytes.utf8("rewind-witnesses");
 
     /** Keys read at once, 32 bytes each. */
     private static final int KEYS_PER_PAGE = 8_192;
@@ -449,6 +453,16 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     Optional<PendingRewind> rewind() {
         return rows.get(
                 Column.CONSENSUS, REWIND, () -> "the pending rewind", PendingRewind::fromBytes);
+    }
+
+    /** Returns the voters that have reported the end of this store's branch. */
+    RewindWitnesses rewindWitnesses() {
+        return rows.get(
+                        Column.CONSENSUS,
+                        REWIND_WITNESSES,
+                        () -> "the witnesses of a rewind",
+                        RewindWitnesses::fromBytes)
+                .orElse(RewindWitnesses.NONE);
     }
 
     /** Returns this node's declarations, signatures and completed recoveries. */

@@ -164,7 +164,8 @@ public final class SigningState {
         private static boolean isRewritten(Bytes key) {
             return key.equals(LedgerStore.ADOPTED_BEFORE_REPAIR)
                     || key.equals(RepairTable.HEAD)
-                    || key.equals(LedgerStore.REWIND);
+                    || key.equals(LedgerStore.REWIND)
+                    || key.equals(LedgerStore.REWIND_WITNESSES);
         }
 
         private RepairedStore reached(RowReader rows, long adopted) {

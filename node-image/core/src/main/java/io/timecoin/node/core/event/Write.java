@@ -15,6 +15,7 @@ import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,9 @@ public sealed interface Write extends NodeEffect {
 
     /** Replaces the stored declaration of a rewind, or deletes it. */
     record SaveRewind(Optional<PendingRewind> rewind) implements Write {}
+
+    /** Replaces the stored voters that have reported the end of this node's branch. */
+    record SaveRewindWitnesses(RewindWitnesses witnesses) implements Write {}
 
     /** Stores the finality certificate of a transaction. */
     record SaveCertificate(FinalityCertificate certificate) implements Write {}

@@ -8,6 +8,7 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.PendingRewind;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.sync.BlockSource;
 import java.time.Duration;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param finality reads locks and finality certificates
  * @param recovery this node's recovery statement, signed record and completed recoveries
  * @param rewind the rewind that its owner has declared, until it is complete
+ * @param rewindWitnesses the voters that have reported a rewind which dropped its branch
  */
 public record StoredChain(
         ChainState head,
@@ -41,4 +43,5 @@ public record StoredChain(
         UtxoSource unspent,
         FinalityStore finality,
         RecoveryState recovery,
-        Optional<PendingRewind> rewind) {}
+        Optional<PendingRewind> rewind,
+        RewindWitnesses rewindWitnesses) {}

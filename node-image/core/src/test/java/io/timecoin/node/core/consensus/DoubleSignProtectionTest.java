@@ -28,6 +28,7 @@ import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.TestKeys;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.status.NodeStatus;
@@ -227,7 +228,8 @@ class DoubleSignProtectionTest {
                         _ -> Optional.empty(),
                         disk,
                         RecoveryState.NONE,
-                        Optional.empty());
+                        Optional.empty(),
+                        RewindWitnesses.NONE);
         step.begin(genesis.slotTime(HEAD));
         StubSignatures keys = new StubSignatures();
         NodeSettings settings = UnconnectedNode.settings(genesis, keys.signer("node"));
