@@ -56,6 +56,10 @@ class StateChangesTest {
                     Map.entry("snapshot import", new Generated(Situation.SNAPSHOT_IMPORT)),
                     Map.entry("restore", new Generated(Situation.RESTORE)),
                     Map.entry("restore --rewind", new Generated(Situation.REWIND)),
+                    Map.entry(
+                            "restore --trust-voters",
+                            new Excused(
+                                    "it only decides whether a backup is accepted, and then writes what restore does")),
                     Map.entry("resync", new Generated(Situation.RESYNC)),
                     Map.entry(
                             "rebuild",
