@@ -139,6 +139,25 @@ final class TransactionIntake {
         return new SubmissionOutcome.Accepted(txid, pending.isFinal());
     }
 
+    /** Makes a mempool transaction final if the store has got its certificate of an ended set since it was admitted. */
+    void applyEarlierCertificate(Hash txid) {
+        mempool.find(txid)
+                .filter(pending -> !pending.isFinal())
+                .ifPresent(pending ->
+                        store.pendingCertificate(txid)
+                                .ifPresent(kept -> {
+                                    keepUnlessOrphan(pending);
+                                    certifier.finalizeEarlier(pending, kept);
+                                }));
+    }
+
+    /** On a pruned node, an orphan may be the replay of an old block's payment. */
+    private void keepUnlessOrphan(PendingTransaction pending) {
+        if (!orphans.contains(pending)) {
+            handover.keep(pending.transaction());
+        }
+    }
+
     private void noteSource(PendingTransaction pending, PaymentSource source) {
         pending.setReturned(source.isGossip() && abandoned.contains(pending.txid()));
         if (source.isLocked()) {
@@ -172,9 +191,8 @@ final class TransactionIntake {
         }
         boolean hasEvicted = !isFinal && evictFor(pending);
         kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
-        // On a pruned node, an orphan may be the replay of an old block's payment.
-        if (kept.isPresent() && !orphans.contains(pending)) {
-            handover.keep(transaction);
+        if (kept.isPresent()) {
+            keepUnlessOrphan(pending);
         }
         mempool.add(pending);
         for (ApprovalBatch.Entry approval : early.take(txid)) {

@@ -44,6 +44,16 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
+    void theCertificateOfThePreviousSetAlsoCountsForAPaymentThatIsInTheMempool() {
+        assertThat(approvedAfter(payment)).hasSize(1);
+        changeSet();
+
+        show(payment, 0);
+
+        assertThat(finalPayments()).containsExactly(payment);
+    }
+
+    @Test
     void aRepairedNodeCallsItsPaymentsFinalAgainOnceItHasItsOldHeadAndHasCaughtUp() {
         finalOverOwnLock();
         repairAtHeightOne();

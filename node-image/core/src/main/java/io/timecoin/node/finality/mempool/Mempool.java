@@ -1,6 +1,7 @@
 package io.timecoin.node.finality.mempool;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -257,6 +258,12 @@ public final class Mempool {
     /** Protects a waiting transaction that a quorum has approved from eviction. */
     public void awaitOnlyParents(PendingTransaction pending) {
         pending.awaitOnlyParents();
+        evictable.update(pending);
+    }
+
+    /** Records the certificate of an ended set, which protects the transaction from eviction. */
+    public void finalizedEarlier(PendingTransaction pending, FinalityCertificate certificate) {
+        pending.restoreCertificate(certificate, false);
         evictable.update(pending);
     }
 
