@@ -82,8 +82,8 @@ public final class NetworkHistory {
         long height = backup.head().height();
         rewoundTo = height;
         chain.rewindTo(height);
-        payments.rewind(backup.certified());
-        finals.rewind(backup.certified(), restored);
+        payments.rewind(backup.finalInBackup());
+        finals.rewind(backup.finalInBackup(), restored);
         voided.addVotes(keys.values().stream().flatMap(key -> key.signaturesAbove(height)));
         keys.clear();
     }

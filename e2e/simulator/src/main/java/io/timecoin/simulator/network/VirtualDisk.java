@@ -160,7 +160,7 @@ public final class VirtualDisk {
         unspent.clear();
         unspent.putAll(other.unspent);
         transactions.addAll(other.transactions);
-        certified.addAll(other.certified);
+        certified.addAll(other.finalInBackup());
         payments.addBackup(other.payments);
         payments.adopt(adopted);
         lowest = other.lowest;
@@ -379,6 +379,17 @@ public final class VirtualDisk {
     /** Returns the txids that have a finality certificate, or had one before pruning. */
     public Set<Hash> certified() {
         return certified;
+    }
+
+    /** Like {@link #certified}, but without the pending payments that only a branch before a rewind has certified. A restore drops those certificates. */
+    public Set<Hash> finalInBackup() {
+        Set<Hash> kept = new LinkedHashSet<>(certified);
+        kept.removeIf(txid ->
+                !transactions.contains(txid)
+                        && payments.certificate(txid)
+                                .filter(found -> found.set() < membership.branch().firstSet())
+                                .isPresent());
+        return kept;
     }
 
     private void apply(List<UtxoChange> changes) {
