@@ -114,7 +114,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     private String howToSave(List<String> copies) {
         List<String> syncing =
                 sets().stream()
-                        .filter(set -> set.getSpec().getReplicas() > 0)
+                        .filter(set -> set.getSpec().getReplicas() > 0 && !hasItsVolume(set))
                         .map(VolumeLoss::masternode)
                         .filter(name -> !copies.contains(name) || isStopping(name))
                         .toList();
@@ -154,8 +154,12 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         return network.getSpec().chain().join() != null
                 || sets().stream()
                         .filter(set -> counts.test(masternode(set)))
-                        .anyMatch(set -> mark(set).isPresent() && loss(set).isEmpty())
+                        .anyMatch(this::hasItsVolume)
                 || withPods().filter(counts).anyMatch(this::isOrphanOnMarkedVolume);
+    }
+
+    private boolean hasItsVolume(StatefulSet set) {
+        return mark(set).isPresent() && loss(set).isEmpty();
     }
 
     /** A Pod outlives its StatefulSet after {@code kubectl delete --cascade=orphan}. */

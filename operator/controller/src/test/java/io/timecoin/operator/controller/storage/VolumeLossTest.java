@@ -88,7 +88,10 @@ class VolumeLossTest {
         set("gold-1");
         claim("gold-1", MARKED);
 
-        assertThat(advice()).contains("Pods stop: testnet-gold-0-0.");
+        onDeletedClaim("gold-2", "");
+
+        assertThat(advice())
+                .contains("Pods stop: testnet-gold-0-0, testnet-gold-2-0.", "delete one Pod");
 
         readyPod("gold-1");
         assertThat(volumes().lastCopies()).isEmpty();
