@@ -168,6 +168,16 @@ class RewindTest {
         network.run(SOON);
         assertThat(full.status().readiness().conflicts()).as("after a restart").isTrue();
         assertThat(full.core().finality().contents().certificate(dropped.txid())).isEmpty();
+
+        first.crash();
+        rewind(voters);
+        network.start(first);
+        network.start(voters.get(1));
+        network.run(SOON);
+        full.crash();
+        assertThat(full.disk().load().rewindWitnesses().voters())
+                .as("while its voters are rewound again")
+                .hasSize(voters.size());
     }
 
     @Test
