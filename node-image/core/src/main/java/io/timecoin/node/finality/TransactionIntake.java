@@ -139,23 +139,17 @@ final class TransactionIntake {
         return new SubmissionOutcome.Accepted(txid, pending.isFinal());
     }
 
-    /** Makes a mempool transaction final if the store has got its certificate of an ended set since it was admitted. */
+    /** Makes a mempool transaction final if the store has got its certificate of an ended set since it was admitted. The replay of a confirmed payment must still expire. */
     void applyEarlierCertificate(Hash txid) {
         mempool.find(txid)
-                .filter(pending -> !pending.isFinal())
+                .filter(pending ->
+                        !pending.isFinal() && !orphans.contains(pending) && !store.isInBlock(txid))
                 .ifPresent(pending ->
                         store.pendingCertificate(txid)
                                 .ifPresent(kept -> {
-                                    keepUnlessOrphan(pending);
+                                    handover.keep(pending.transaction());
                                     certifier.finalizeEarlier(pending, kept);
                                 }));
-    }
-
-    /** On a pruned node, an orphan may be the replay of an old block's payment. */
-    private void keepUnlessOrphan(PendingTransaction pending) {
-        if (!orphans.contains(pending)) {
-            handover.keep(pending.transaction());
-        }
     }
 
     private void noteSource(PendingTransaction pending, PaymentSource source) {
@@ -191,8 +185,9 @@ final class TransactionIntake {
         }
         boolean hasEvicted = !isFinal && evictFor(pending);
         kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
-        if (kept.isPresent()) {
-            keepUnlessOrphan(pending);
+        // On a pruned node, an orphan may be the replay of an old block's payment.
+        if (kept.isPresent() && !orphans.contains(pending)) {
+            handover.keep(transaction);
         }
         mempool.add(pending);
         for (ApprovalBatch.Entry approval : early.take(txid)) {

@@ -54,6 +54,19 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
+    void thePreviousSetsCertificateDoesNotPinTheReplayOfAConfirmedPayment() {
+        take(world.commit(NOW, payment));
+        changeSet();
+        restart();
+        approvedAfter(payment);
+
+        show(payment, 0);
+        resendAfter(Duration.ofHours(1));
+
+        assertThat(mempool()).isEmpty();
+    }
+
+    @Test
     void aRepairedNodeCallsItsPaymentsFinalAgainOnceItHasItsOldHeadAndHasCaughtUp() {
         finalOverOwnLock();
         repairAtHeightOne();

@@ -142,6 +142,19 @@ class LockConflictsTest extends ScriptedVoters {
     }
 
     @Test
+    void formerVotersCannotSpendAFreshCoinAlongWithAContestedOne() {
+        Transaction both = join(payment.spends().getFirst(), world.payments(1).getFirst());
+        contest();
+        world.beginSet(4);
+        take(world.commit(NOW));
+        IntStream.rangeClosed(1, 3).forEach(voter -> take(world.report(voter, 1, false)));
+
+        show(both, 0);
+
+        assertThat(world.disk.certificates()).isEmpty();
+    }
+
+    @Test
     void aCertificateInTheSurvivorsStatementsDecides() {
         changeSet();
 
