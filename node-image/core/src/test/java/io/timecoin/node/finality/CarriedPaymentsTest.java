@@ -58,7 +58,8 @@ class CarriedPaymentsTest extends ScriptedVoters {
         take(world.commit(NOW, payment));
         changeSet();
         restart();
-        approvedAfter(payment);
+        gossip(payment);
+        assertThat(mempool()).containsExactly(payment);
 
         show(payment, 0);
         resendAfter(Duration.ofHours(1));
