@@ -42,9 +42,21 @@ final class VolumeController {
         return claim.getSpec().getResources().getRequests().equals(claim.getStatus().getCapacity());
     }
 
+    /** As in Kubernetes, a claim names its volume before it is bound. */
     private void serve(PersistentVolumeClaim claim) {
+        PersistentVolumeClaim named =
+                claim.getSpec().getVolumeName() != null
+                        ? claim
+                        : client.resource(
+                                        new PersistentVolumeClaimBuilder(claim)
+                                                .editSpec()
+                                                .withVolumeName(
+                                                        "pvc-" + claim.getMetadata().getUid())
+                                                .endSpec()
+                                                .build())
+                                .update();
         client.resource(
-                        new PersistentVolumeClaimBuilder(claim)
+                        new PersistentVolumeClaimBuilder(named)
                                 .editStatus()
                                 .withPhase("Bound")
                                 .withCapacity(claim.getSpec().getResources().getRequests())
