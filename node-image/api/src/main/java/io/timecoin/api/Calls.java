@@ -46,6 +46,12 @@ public final class Calls {
                 "getblockchaininfo", List.of(), json -> json.path("pruned").booleanValue());
     }
 
+    /** The height from which the node has every block: 0 unless it is pruned. A pruned node also keeps the genesis. */
+    public static Call<Long> historyFrom() {
+        return new Call<>(
+                "getblockchaininfo", List.of(), json -> json.path("pruneheight").longValue());
+    }
+
     /** Whether blocks are so crowded that a payment may get BUSY unless it pays for its size. Never so before release 1.4.0. */
     public static Call<Boolean> needsFeeBySize() {
         return new Call<>(

@@ -6,6 +6,8 @@ import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -31,24 +33,36 @@ public final class RpcException extends Exception {
 
     private static final int METHOD_NOT_FOUND = -32_601;
 
+    /** Stands for a number that the error lacks, because an optional is not serializable. */
+    private static final int ABSENT = -1;
+
     private final int code;
     private final String reason;
+    private final long prunedBelow;
+    private final int percentDone;
 
     /**
      * @param code the JSON-RPC error code; 0 if the node sent none
      * @param reason a machine-readable reason, such as {@link #NOT_FOUND}
      */
     public RpcException(int code, String reason, String message) {
+        this(code, reason, message, MissingNode.getInstance());
+    }
+
+    private RpcException(int code, String reason, String message, JsonNode data) {
         super(message);
         this.code = code;
         this.reason = reason;
+        this.prunedBelow = data.path("pruned_below").asLong(ABSENT);
+        this.percentDone = data.path("percent_done").asInt(ABSENT);
     }
 
     static RpcException of(JsonNode error) {
         return new RpcException(
                 error.path("code").asInt(),
                 error.at("/data/reason").asText(),
-                error.path("message").asText());
+                error.path("message").asText(),
+                error.path("data"));
     }
 
     static RpcException unreachable(NodeAccess node, Exception cause) {
@@ -135,6 +149,16 @@ public final class RpcException extends Exception {
 
     public String reason() {
         return reason;
+    }
+
+    /** Present if what the call asked for may be in a block below this height, which the node has pruned. */
+    public OptionalLong prunedBelow() {
+        return prunedBelow == ABSENT ? OptionalLong.empty() : OptionalLong.of(prunedBelow);
+    }
+
+    /** Present if the node has done a part of a long count, which the next call continues. */
+    public OptionalInt percentDone() {
+        return percentDone == ABSENT ? OptionalInt.empty() : OptionalInt.of(percentDone);
     }
 
     /** Whether the call had no effect and may succeed if retried later. */

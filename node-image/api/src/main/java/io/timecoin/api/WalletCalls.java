@@ -24,6 +24,9 @@ public final class WalletCalls {
     /** Maximum number of transfers per call. */
     public static final int MAX_TRANSFERS = 1_000;
 
+    /** Maximum number of outputs in {@link Summary#held}. */
+    public static final int MAX_HELD = 1_000;
+
     private WalletCalls() {}
 
     /**
@@ -46,6 +49,81 @@ public final class WalletCalls {
 
     /** A transaction that is not final. */
     public record OpenSpend(Hash txid, Instant since) {}
+
+    /** The value and the number of some coins. */
+    public record Total(long units, long coins) {
+
+        static Total of(JsonNode json) {
+            return new Total(
+                    Results.units(json.path("amount")), Results.number(json.path("coins")));
+        }
+    }
+
+    /**
+     * The coins of an address. Each output that no final transaction spends is in one of the last three totals.
+     *
+     * @param confirmed the outputs in blocks, whatever the mempool holds
+     * @param locked the outputs, including collateral, that a transaction that is not final spends or has locked
+     */
+    public record AddressSummary(
+            Address address, Total confirmed, Total spendable, Total collateral, Total locked) {
+
+        static AddressSummary of(JsonNode json) {
+            return new AddressSummary(
+                    WalletCalls.address(json.path("address")),
+                    Total.of(json.path("confirmed")),
+                    Total.of(json.path("spendable")),
+                    Total.of(json.path("collateral")),
+                    Total.of(json.path("locked")));
+        }
+    }
+
+    /**
+     * The coins of some addresses at one moment.
+     *
+     * @param held up to {@link #MAX_HELD} outputs that are not spendable: collateral, then the oldest locks
+     * @param isHeldComplete whether {@code held} lists all of them; the totals always count all
+     */
+    public record Summary(
+            long height,
+            List<AddressSummary> addresses,
+            List<HeldOutput> held,
+            boolean isHeldComplete) {
+
+        public Summary {
+            addresses = List.copyOf(addresses);
+            held = List.copyOf(held);
+        }
+
+        static Summary of(JsonNode json) {
+            return new Summary(
+                    Results.number(json.path("height")),
+                    Results.list(json.path("addresses"), AddressSummary::of),
+                    Results.list(json.path("held"), HeldOutput::of),
+                    json.path("held_complete").booleanValue());
+        }
+    }
+
+    /**
+     * The registration of a key once every final transaction has taken effect.
+     *
+     * @param masternode empty if the key is not registered, or has asked to leave
+     * @param collateral the output whose spending ends that registration; a masternode of the genesis has none
+     * @param awaitsBlock whether a final transaction that changes the registration is in no block yet
+     */
+    public record NewestRegistration(
+            Optional<Member> masternode, Optional<OutPoint> collateral, boolean awaitsBlock) {
+
+        static NewestRegistration of(JsonNode json) {
+            if (!json.path("awaits_block").isBoolean()) {
+                throw new IllegalArgumentException("expected a registration with awaits_block");
+            }
+            return new NewestRegistration(
+                    field(json, "masternode").map(WalletCalls::member),
+                    field(json, "collateral").map(output -> OutPoint.parse(output.asText())),
+                    json.path("awaits_block").booleanValue());
+        }
+    }
 
     /** A position in the chain: a block height and a transaction's index in that block. */
     public record Cursor(long height, int position) implements Comparable<Cursor> {
@@ -160,10 +238,24 @@ public final class WalletCalls {
      */
     public static Call<List<HeldOutput>> outputs(
             Collection<Address> owners, Optional<OutPoint> after) {
+        return outputs(owners, after, Calls.UNSPENT_PAGE);
+    }
+
+    /** Like {@link #outputs(Collection, Optional)}, for a page of at most {@code limit} outputs. */
+    public static Call<List<HeldOutput>> outputs(
+            Collection<Address> owners, Optional<OutPoint> after, int limit) {
         return new Call<>(
                 "listunspent",
-                List.of(0, Long.MAX_VALUE, texts(owners), Calls.UNSPENT_PAGE, orNull(after), true),
+                List.of(0, Long.MAX_VALUE, texts(owners), limit, orNull(after), true),
                 list -> Results.list(list, HeldOutput::of));
+    }
+
+    /**
+     * The totals of up to {@link #MAX_ADDRESSES} addresses, from release 1.5.0 on. {@link WalletQueries#summary} also
+     * waits for a node that is still counting.
+     */
+    public static Call<Summary> summary(Collection<Address> owners) {
+        return new Call<>("getaddresssummary", List.of(texts(owners)), Summary::of);
     }
 
     /** A page of transfers that follow a cursor, forwards or backwards. */
@@ -178,6 +270,11 @@ public final class WalletCalls {
     /** The registration of a key. Fails with {@link RpcException#NOT_FOUND} if the key is not registered. */
     public static Call<Member> masternode(PublicKey key) {
         return new Call<>("getmasternode", List.of(key.toHex()), WalletCalls::member);
+    }
+
+    /** The newest final registration of a key, from release 1.5.0 on. */
+    public static Call<NewestRegistration> registration(PublicKey key) {
+        return new Call<>("getregistration", List.of(key.toHex()), NewestRegistration::of);
     }
 
     /** Whether a call failed because the node lacks or does not serve the method, or one of its parameters. */

@@ -1,12 +1,17 @@
 package io.timecoin.api;
 
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.RuleSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Queries that take several calls, or need a fallback for older nodes. */
 public final class WalletQueries {
+    /** Each counts for four seconds, so this is an hour: years of rewards on a slow disk. */
+    private static final int MAX_COUNTING_CALLS = 900;
+
     private WalletQueries() {}
 
     /** Reads one page of a list. */
@@ -24,6 +29,27 @@ public final class WalletQueries {
         while (page.size() == pageSize) {
             page = reader.after(Optional.of(page.getLast()));
             page.forEach(action);
+        }
+    }
+
+    /**
+     * Returns the totals of addresses; empty if the node lacks the method. While the node counts their coins, the call
+     * is repeated at once, because the node counts only during a call.
+     *
+     * @param progress receives the node's report on each unfinished count
+     */
+    public static Optional<WalletCalls.Summary> summary(
+            RpcClient node, Collection<Address> owners, Consumer<String> progress)
+            throws RpcException, InterruptedException {
+        for (int calls = 1; ; calls++) {
+            try {
+                return node.callIfSupported(WalletCalls.summary(owners));
+            } catch (RpcException e) {
+                if (e.percentDone().isEmpty() || calls == MAX_COUNTING_CALLS) {
+                    throw e;
+                }
+                progress.accept("the node counts the coins: " + e.percentDone().getAsInt() + " %");
+            }
         }
     }
 
