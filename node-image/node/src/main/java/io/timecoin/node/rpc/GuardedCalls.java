@@ -9,7 +9,6 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -17,30 +16,6 @@ import java.util.concurrent.Semaphore;
  * without affecting its batch or WebSocket.
  */
 final class GuardedCalls {
-    /** Methods that a client token may not call. */
-    private static final Set<String> ADMINISTRATIVE =
-            Set.of(
-                    "stop",
-                    "previewrecovery",
-                    "declarerecovery",
-                    "stagerecovery",
-                    "signrecovery",
-                    "completerecovery",
-                    "withdrawrecovery");
-
-    /** Methods that load whole blocks or build long lists before their result can be charged to the budget. */
-    private static final Set<String> MEMORY_HEAVY =
-            Set.of(
-                    "decoderawtransaction",
-                    "getaddresshistory",
-                    "getblock",
-                    "getrawblock",
-                    "getrawmempool",
-                    "getrawtransaction",
-                    "gettransaction",
-                    "listtransfers",
-                    "listunspent");
-
     /** Each may use about 20 MB of heap for a full block. Further calls wait. */
     private static final int MAX_CONCURRENT_HEAVY = 2;
 
@@ -53,7 +28,7 @@ final class GuardedCalls {
      */
     Invoker invoker(boolean administrator, MemoryBudget.Lease memory) {
         return (method, parameters) -> {
-            if (!administrator && ADMINISTRATIVE.contains(method.name())) {
+            if (!administrator && method.access() == Method.Access.ADMINISTRATOR) {
                 throw new CallException(
                         ErrorCode.FORBIDDEN,
                         "a client token cannot call "
@@ -80,7 +55,7 @@ final class GuardedCalls {
 
     private JsonNode callThrottled(Method method, Parameters parameters, MemoryBudget.Lease memory)
             throws CallException, InterruptedException {
-        if (!MEMORY_HEAVY.contains(method.name())) {
+        if (method.weight() == Method.Weight.LIGHT) {
             return call(method, parameters, memory);
         }
         bulky.acquire();

@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.feed;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -44,15 +47,27 @@ public final class SubscribedClient {
     /** Returns the {@code subscribe} and {@code unsubscribe} methods bound to this client. */
     public List<Method> methods() {
         return List.of(
-                new Method("subscribe", List.of("topic", "subjects"), this::subscribe),
-                new Method("unsubscribe", List.of("subscription"), this::unsubscribe));
+                new Method(
+                        "subscribe", CLIENT, LIGHT, List.of("topic", "subjects"), this::subscribe),
+                new Method(
+                        "unsubscribe", CLIENT, LIGHT, List.of("subscription"), this::unsubscribe));
     }
 
     /** Returns failing stubs of the same methods, for plain HTTP, which cannot push notifications. */
     public static List<Method> unavailable() {
         return List.of(
-                new Method("subscribe", List.of("topic", "subjects"), SubscribedClient::refuse),
-                new Method("unsubscribe", List.of("subscription"), SubscribedClient::refuse));
+                new Method(
+                        "subscribe",
+                        CLIENT,
+                        LIGHT,
+                        List.of("topic", "subjects"),
+                        SubscribedClient::refuse),
+                new Method(
+                        "unsubscribe",
+                        CLIENT,
+                        LIGHT,
+                        List.of("subscription"),
+                        SubscribedClient::refuse));
     }
 
     private static JsonNode refuse(Parameters parameters) throws CallException {

@@ -8,9 +8,25 @@ import java.util.List;
  *
  * @param parameters the parameter names in positional order; the body decides which are required
  */
-public record Method(String name, List<String> parameters, Body body) {
+public record Method(
+        String name, Access access, Weight weight, List<String> parameters, Body body) {
     public Method {
         parameters = List.copyOf(parameters);
+    }
+
+    /** Who may call a method. */
+    public enum Access {
+        /** Whoever presents a client token, or the node's own token or cookie. */
+        CLIENT,
+        /** Only whoever presents the node's own token or cookie. */
+        ADMINISTRATOR
+    }
+
+    /** The memory that a call needs before its result can be charged to the budget. */
+    public enum Weight {
+        LIGHT,
+        /** It loads whole blocks or builds long lists, so only a few such calls run at once. */
+        HEAVY
     }
 
     /** The implementation of a method. */

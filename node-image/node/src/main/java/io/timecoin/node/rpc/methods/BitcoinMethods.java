@@ -1,5 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -28,16 +32,25 @@ record BitcoinMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("getbestblockhash", List.of(), _ -> bestHash()),
-                new Method("getchaintips", List.of(), _ -> tips()),
-                new Method("getconnectioncount", List.of(), _ -> connections()),
-                new Method("gettxout", List.of("txid", "n", "include_mempool"), this::output),
+                new Method("getbestblockhash", CLIENT, LIGHT, List.of(), _ -> bestHash()),
+                new Method("getchaintips", CLIENT, LIGHT, List.of(), _ -> tips()),
+                new Method("getconnectioncount", CLIENT, LIGHT, List.of(), _ -> connections()),
+                new Method(
+                        "gettxout",
+                        CLIENT,
+                        LIGHT,
+                        List.of("txid", "n", "include_mempool"),
+                        this::output),
                 new Method(
                         "estimatesmartfee",
+                        CLIENT,
+                        LIGHT,
                         List.of("conf_target", "estimate_mode"),
                         BitcoinMethods::fee),
                 new Method(
                         "decoderawtransaction",
+                        CLIENT,
+                        HEAVY,
                         List.of("hexstring"),
                         given ->
                                 LedgerJson.transaction(

@@ -1,5 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -32,15 +36,20 @@ record ChainMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("getblockchaininfo", List.of(), _ -> info()),
-                new Method("getblockcount", List.of(), _ -> count()),
-                new Method("getblockhash", List.of("height"), this::hash),
-                new Method("getblock", List.of("block", "verbosity"), this::block),
-                new Method("getrawblock", List.of("height"), this::raw),
-                new Method("getmembershipchanges", List.of("above"), this::changes),
-                new Method("getrules", List.of(), _ -> StatusCodec.toTree(node.status().rules())),
-                new Method("getgenesis", List.of(), _ -> genesis()),
-                new Method("getblockproof", List.of("height"), this::proof));
+                new Method("getblockchaininfo", CLIENT, LIGHT, List.of(), _ -> info()),
+                new Method("getblockcount", CLIENT, LIGHT, List.of(), _ -> count()),
+                new Method("getblockhash", CLIENT, LIGHT, List.of("height"), this::hash),
+                new Method("getblock", CLIENT, HEAVY, List.of("block", "verbosity"), this::block),
+                new Method("getrawblock", CLIENT, HEAVY, List.of("height"), this::raw),
+                new Method("getmembershipchanges", CLIENT, LIGHT, List.of("above"), this::changes),
+                new Method(
+                        "getrules",
+                        CLIENT,
+                        LIGHT,
+                        List.of(),
+                        _ -> StatusCodec.toTree(node.status().rules())),
+                new Method("getgenesis", CLIENT, LIGHT, List.of(), _ -> genesis()),
+                new Method("getblockproof", CLIENT, LIGHT, List.of("height"), this::proof));
     }
 
     private JsonNode info() throws InterruptedException {

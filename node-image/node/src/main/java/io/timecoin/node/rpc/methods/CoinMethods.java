@@ -1,5 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -38,9 +42,11 @@ record CoinMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("getbalance", List.of("address"), this::balance),
+                new Method("getbalance", CLIENT, LIGHT, List.of("address"), this::balance),
                 new Method(
                         "listunspent",
+                        CLIENT,
+                        HEAVY,
                         List.of(
                                 "minconf",
                                 "maxconf",
@@ -50,7 +56,11 @@ record CoinMethods(NodeQuery node) {
                                 "include_unspendable"),
                         this::unspent),
                 new Method(
-                        "getaddresshistory", List.of("address", "limit", "before"), this::history));
+                        "getaddresshistory",
+                        CLIENT,
+                        HEAVY,
+                        List.of("address", "limit", "before"),
+                        this::history));
     }
 
     /** Returns the balance of an address, by default the node's own. The reference node sums all addresses. */

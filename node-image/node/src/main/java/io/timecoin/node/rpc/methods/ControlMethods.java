@@ -1,5 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.ADMINISTRATOR;
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -16,9 +20,9 @@ record ControlMethods(NodeQuery node) {
         // Loaded on demand, to keep startup under a second.
         Supplier<JsonNode> document = () -> OpenRpc.read().document(served);
         return List.of(
-                new Method("uptime", List.of(), _ -> uptime()),
-                new Method("stop", List.of(), _ -> stop()),
-                new Method("rpc.discover", List.of(), _ -> document.get()));
+                new Method("uptime", CLIENT, LIGHT, List.of(), _ -> uptime()),
+                new Method("stop", ADMINISTRATOR, LIGHT, List.of(), _ -> stop()),
+                new Method("rpc.discover", CLIENT, LIGHT, List.of(), _ -> document.get()));
     }
 
     private JsonNode uptime() throws InterruptedException {

@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
@@ -17,8 +20,8 @@ record FinalityMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("getfinalityproof", List.of("txid"), this::proof),
-                new Method("getutxostate", List.of("txid", "vout"), this::state));
+                new Method("getfinalityproof", CLIENT, LIGHT, List.of("txid"), this::proof),
+                new Method("getutxostate", CLIENT, LIGHT, List.of("txid", "vout"), this::state));
     }
 
     private JsonNode proof(Parameters parameters) throws CallException, InterruptedException {

@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,12 +32,12 @@ record MasternodeMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("masternodelist", List.of(), _ -> list()),
-                new Method("getmasternode", List.of("public_key"), this::registered),
-                new Method("masternodestatus", List.of(), _ -> own()),
-                new Method("getattestationstats", List.of(), _ -> attestations()),
-                new Method("getevidence", List.of(), _ -> evidence()),
-                new Method("getconsensusinfo", List.of(), _ -> consensus()));
+                new Method("masternodelist", CLIENT, LIGHT, List.of(), _ -> list()),
+                new Method("getmasternode", CLIENT, LIGHT, List.of("public_key"), this::registered),
+                new Method("masternodestatus", CLIENT, LIGHT, List.of(), _ -> own()),
+                new Method("getattestationstats", CLIENT, LIGHT, List.of(), _ -> attestations()),
+                new Method("getevidence", CLIENT, LIGHT, List.of(), _ -> evidence()),
+                new Method("getconsensusinfo", CLIENT, LIGHT, List.of(), _ -> consensus()));
     }
 
     /** Also finds a masternode whose registration is queued or still in the mempool. */

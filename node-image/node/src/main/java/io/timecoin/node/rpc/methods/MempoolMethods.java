@@ -1,5 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,9 +34,14 @@ record MempoolMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("sendrawtransaction", List.of("hex"), (Method.Pipelined) this::send),
-                new Method("getrawmempool", List.of("verbose"), this::list),
-                new Method("getmempoolinfo", List.of(), _ -> info()));
+                new Method(
+                        "sendrawtransaction",
+                        CLIENT,
+                        LIGHT,
+                        List.of("hex"),
+                        (Method.Pipelined) this::send),
+                new Method("getrawmempool", CLIENT, HEAVY, List.of("verbose"), this::list),
+                new Method("getmempoolinfo", CLIENT, LIGHT, List.of(), _ -> info()));
     }
 
     private Method.Result send(Parameters parameters) throws CallException {

@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,10 +35,15 @@ record NetworkMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("getnetworkinfo", List.of(), _ -> info()),
-                new Method("getjoinline", List.of(), _ -> joinLine()),
-                new Method("getpeerinfo", List.of(), _ -> peers()),
-                new Method("validateaddress", List.of("address"), this::validateAddress));
+                new Method("getnetworkinfo", CLIENT, LIGHT, List.of(), _ -> info()),
+                new Method("getjoinline", CLIENT, LIGHT, List.of(), _ -> joinLine()),
+                new Method("getpeerinfo", CLIENT, LIGHT, List.of(), _ -> peers()),
+                new Method(
+                        "validateaddress",
+                        CLIENT,
+                        LIGHT,
+                        List.of("address"),
+                        this::validateAddress));
     }
 
     private JsonNode joinLine() throws InterruptedException {

@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.rpc.http.Json;
@@ -43,7 +46,8 @@ final class OutputSetMethod {
 
     static List<Method> of(NodeQuery node) {
         OutputSetMethod outputs = new OutputSetMethod(node);
-        return List.of(new Method("gettxoutsetinfo", List.of(), _ -> outputs.info()));
+        return List.of(
+                new Method("gettxoutsetinfo", CLIENT, LIGHT, List.of(), _ -> outputs.info()));
     }
 
     private JsonNode info() throws CallException, InterruptedException {

@@ -1,5 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.ADMINISTRATOR;
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
@@ -55,17 +59,41 @@ final class RecoveryMethods {
     static List<Method> of(NodeQuery node, long heapBytes) {
         RecoveryMethods recovery = new RecoveryMethods(node, heapBytes);
         return List.of(
-                new Method("getrecovery", List.of(), _ -> recovery.state()),
-                new Method("previewrecovery", List.of("survivors", "offset"), recovery::preview),
+                new Method("getrecovery", CLIENT, LIGHT, List.of(), _ -> recovery.state()),
+                new Method(
+                        "previewrecovery",
+                        ADMINISTRATOR,
+                        LIGHT,
+                        List.of("survivors", "offset"),
+                        recovery::preview),
                 new Method(
                         "declarerecovery",
+                        ADMINISTRATOR,
+                        LIGHT,
                         List.of("survivors", "offset", "renew"),
                         recovery::declare),
-                new Method("stagerecovery", List.of("offset", "hex"), recovery::stage),
-                new Method("signrecovery", List.of("accept_loss", "record"), recovery::sign),
-                new Method("completerecovery", List.of("signatures", "record"), recovery::complete),
+                new Method(
+                        "stagerecovery",
+                        ADMINISTRATOR,
+                        LIGHT,
+                        List.of("offset", "hex"),
+                        recovery::stage),
+                new Method(
+                        "signrecovery",
+                        ADMINISTRATOR,
+                        LIGHT,
+                        List.of("accept_loss", "record"),
+                        recovery::sign),
+                new Method(
+                        "completerecovery",
+                        ADMINISTRATOR,
+                        LIGHT,
+                        List.of("signatures", "record"),
+                        recovery::complete),
                 new Method(
                         "withdrawrecovery",
+                        ADMINISTRATOR,
+                        LIGHT,
                         List.of(),
                         _ -> recovery.submit(new RecoveryRequest.Withdraw())));
     }

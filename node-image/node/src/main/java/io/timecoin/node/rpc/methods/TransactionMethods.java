@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.chain.Block;
@@ -18,8 +21,9 @@ record TransactionMethods(NodeQuery node) {
 
     List<Method> methods() {
         return List.of(
-                new Method("gettransaction", List.of("txid"), this::get),
-                new Method("getrawtransaction", List.of("txid", "verbose"), this::raw));
+                new Method("gettransaction", CLIENT, HEAVY, List.of("txid"), this::get),
+                new Method(
+                        "getrawtransaction", CLIENT, HEAVY, List.of("txid", "verbose"), this::raw));
     }
 
     private JsonNode get(Parameters parameters) throws CallException, InterruptedException {

@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -42,6 +45,8 @@ record TransferMethod(NodeQuery node) {
         return List.of(
                 new Method(
                         "listtransfers",
+                        CLIENT,
+                        HEAVY,
                         List.of("addresses", "after", "limit", "newest_first"),
                         this::list));
     }

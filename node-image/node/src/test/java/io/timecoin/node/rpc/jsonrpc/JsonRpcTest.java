@@ -1,6 +1,8 @@
 package io.timecoin.node.rpc.jsonrpc;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Access.CLIENT;
+import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,13 +23,17 @@ class JsonRpcTest {
     private final JsonRpc rpc =
             new JsonRpc(
                     List.of(
-                            new Method("count", List.of(), _ -> count()),
+                            new Method("count", CLIENT, LIGHT, List.of(), _ -> count()),
                             new Method(
                                     "twice",
+                                    CLIENT,
+                                    LIGHT,
                                     List.of("height"),
                                     given -> LongNode.valueOf(2 * given.height("height"))),
                             new Method(
                                     "echo",
+                                    CLIENT,
+                                    LIGHT,
                                     List.of("word", "rest"),
                                     given -> TextNode.valueOf(given.text("word")))));
 
@@ -244,8 +250,8 @@ class JsonRpcTest {
         JsonRpc served =
                 new JsonRpc(
                         List.of(
-                                new Method("send", List.of("word"), send),
-                                new Method("read", List.of(), read)));
+                                new Method("send", CLIENT, LIGHT, List.of("word"), send),
+                                new Method("read", CLIENT, LIGHT, List.of(), read)));
 
         JsonNode answers =
                 served.answer(

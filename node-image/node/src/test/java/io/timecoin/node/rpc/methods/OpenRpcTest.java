@@ -91,6 +91,38 @@ class OpenRpcTest {
     }
 
     @Test
+    void onlyAnAdministratorStopsOrRecoversANode() {
+        assertThat(methods)
+                .filteredOn(method -> method.access() == Method.Access.ADMINISTRATOR)
+                .extracting(Method::name)
+                .containsExactlyInAnyOrder(
+                        "stop",
+                        "previewrecovery",
+                        "declarerecovery",
+                        "stagerecovery",
+                        "signrecovery",
+                        "completerecovery",
+                        "withdrawrecovery");
+    }
+
+    @Test
+    void methodsThatLoadBlocksOrBuildLongListsAreHeavy() {
+        assertThat(methods)
+                .filteredOn(method -> method.weight() == Method.Weight.HEAVY)
+                .extracting(Method::name)
+                .containsExactlyInAnyOrder(
+                        "decoderawtransaction",
+                        "getaddresshistory",
+                        "getblock",
+                        "getrawblock",
+                        "getrawmempool",
+                        "getrawtransaction",
+                        "gettransaction",
+                        "listtransfers",
+                        "listunspent");
+    }
+
+    @Test
     void schemaRefusesWhatItDoesNotDescribe() {
         JsonNode block = DOCUMENT.method("getblock").orElseThrow().result();
 
