@@ -120,10 +120,19 @@ public final class Calls {
      */
     public static Call<List<Unspent>> unspent(
             Collection<Address> owners, int minConfirmations, Optional<OutPoint> after) {
+        return unspent(owners, minConfirmations, after, UNSPENT_PAGE);
+    }
+
+    /** Like {@link #unspent(Collection, int, Optional)}, for a page of at most {@code limit} outputs. */
+    public static Call<List<Unspent>> unspent(
+            Collection<Address> owners, int minConfirmations, Optional<OutPoint> after, int limit) {
         List<String> addresses = owners.stream().map(Address::toString).toList();
         List<Object> parameters =
                 new ArrayList<>(List.of(minConfirmations, ANY_CONFIRMATIONS, addresses));
-        after.ifPresent(last -> parameters.addAll(List.of(UNSPENT_PAGE, last.toString())));
+        if (after.isPresent() || limit != UNSPENT_PAGE) {
+            parameters.add(limit);
+        }
+        after.ifPresent(last -> parameters.add(last.toString()));
         return new Call<>("listunspent", parameters, each(Unspent::of));
     }
 

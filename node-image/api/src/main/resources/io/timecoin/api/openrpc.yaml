@@ -163,6 +163,26 @@ methods:
         params: [{name: address, value: TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm}]
         result: {name: balance, value: 100.00000000}
 
+  - name: getaddresssummary
+    x-command: get-address-summary
+    summary: >-
+      The value and the number of the coins of some addresses: confirmed, spendable, collateral and locked. A first count of
+      millions of coins may fail with BUSY (-32004), and the next call continues it.
+    params:
+      - name: addresses
+        summary: 1 to 1,000 addresses.
+        required: true
+        schema: {type: array, items: {$ref: '#/components/schemas/Address'}, minItems: 1, maxItems: 1000}
+    result: {name: summary, schema: {$ref: '#/components/schemas/Summary'}}
+    examples:
+      - name: an owner of one output
+        params: [{name: addresses, value: [TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm]}]
+        result:
+          name: summary
+          value: {height: 0, held: [], held_complete: true, addresses: [{address: TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm,
+            confirmed: {amount: 100.00000000, coins: 1}, spendable: {amount: 100.00000000, coins: 1},
+            collateral: {amount: 0.0, coins: 0}, locked: {amount: 0.0, coins: 0}}]}
+
   - name: listunspent
     x-command: list-unspent
     summary: >-
@@ -201,8 +221,8 @@ methods:
   - name: gettxoutsetinfo
     x-command: get-tx-out-set-info
     summary: >-
-      All unspent outputs after the newest block, with the hash of their set in protocol v1. The node runs one such call
-      at a time; concurrent and slow calls fail with BUSY (-32004, retry).
+      All unspent outputs after the newest block, with the hash of their set in protocol v1. The node runs one scan
+      at a time; concurrent and slow calls fail with BUSY (-32004). Call again within 30 s, or the scan stops.
     params: []
     result: {name: info, schema: {$ref: '#/components/schemas/OutputSet'}}
     examples:
@@ -871,6 +891,39 @@ components:
         masternode: {$ref: '#/components/schemas/Registration'}
         spender: {$ref: '#/components/schemas/Hash'}
         since: {$ref: '#/components/schemas/Seconds'}
+    Total:
+      type: object
+      additionalProperties: false
+      required: [amount, coins]
+      properties:
+        amount: {$ref: '#/components/schemas/Amount'}
+        coins: {type: integer, minimum: 0}
+    Summary:
+      type: object
+      additionalProperties: false
+      required: [height, addresses, held, held_complete]
+      properties:
+        height: {$ref: '#/components/schemas/Height'}
+        addresses:
+          type: array
+          items:
+            type: object
+            description: >-
+              "confirmed" is what the blocks hold. Each output that no final transaction spends is also in one of the other
+              totals: "locked" if a transaction that is not final holds it, otherwise "collateral" or "spendable".
+            additionalProperties: false
+            required: [address, confirmed, spendable, collateral, locked]
+            properties:
+              address: {$ref: '#/components/schemas/Address'}
+              confirmed: {$ref: '#/components/schemas/Total'}
+              spendable: {$ref: '#/components/schemas/Total'}
+              collateral: {$ref: '#/components/schemas/Total'}
+              locked: {$ref: '#/components/schemas/Total'}
+        held:
+          type: array
+          description: Up to 1,000 outputs that are not spendable; collateral comes first, then the oldest locks.
+          items: {$ref: '#/components/schemas/Unspent'}
+        held_complete: {type: boolean, description: Whether "held" lists all of them. The totals always count all.}
     Registration:
       type: object
       additionalProperties: false

@@ -84,6 +84,33 @@ class CallsTest {
     }
 
     @Test
+    void aSummaryReadsTheDocumentedResult() throws RpcException {
+        WalletCalls.Total all = new WalletCalls.Total(HUNDRED_TIME, 1);
+        WalletCalls.Total none = new WalletCalls.Total(0, 0);
+
+        assertThat(example(WalletCalls.summary(List.of(OWNER))))
+                .isEqualTo(
+                        new WalletCalls.Summary(
+                                0,
+                                List.of(
+                                        new WalletCalls.AddressSummary(
+                                                OWNER, all, all, none, none)),
+                                List.of(),
+                                true));
+    }
+
+    @Test
+    void anErrorHasOnlyTheNumbersThatTheNodeSent() throws RpcException {
+        RpcException counting = RpcException.of(RpcJson.parse("{\"data\":{\"percent_done\":0}}"));
+        RpcException pruned = RpcException.of(RpcJson.parse("{\"data\":{\"pruned_below\":7}}"));
+
+        assertThat(counting.percentDone()).hasValue(0);
+        assertThat(counting.prunedBelow()).isEmpty();
+        assertThat(pruned.percentDone()).isEmpty();
+        assertThat(pruned.prunedBelow()).hasValue(7);
+    }
+
+    @Test
     void aMalformedResultIsAnErrorAndNeverZero() {
         assertThatThrownBy(() -> Calls.blockCount().read(RpcJson.parse("\"many\"")))
                 .isInstanceOfSatisfying(

@@ -117,7 +117,7 @@ class YamlTextTest {
                 "{\n\t\"a\": {\n\t\t\"b\": \"x y\"\n\t}\n}",
                 "a:\n  b:\tx y"
             })
-    void tracesOfPagesAndChatsAreLeftOut(String text) {
+    void codeFencesAndOddWhitespaceFromPastedTextAreIgnored(String text) {
         assertThat(words(text)).singleElement().hasToString("{\"a\":{\"b\":\"x y\"}}");
     }
 

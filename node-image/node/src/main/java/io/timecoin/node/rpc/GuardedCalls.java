@@ -9,6 +9,7 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -50,6 +51,8 @@ final class GuardedCalls {
             return result.await();
         } catch (NodeUnavailableException e) {
             throw new CallException(ErrorCode.BUSY, e.getMessage());
+        } catch (CancellationException e) {
+            throw new InterruptedException("the caller has gone: " + e.getMessage());
         }
     }
 

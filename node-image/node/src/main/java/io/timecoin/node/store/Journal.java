@@ -244,6 +244,11 @@ final class Journal {
         return findUndecided(locks, outpoint);
     }
 
+    /** Returns the locked outputs, and possibly some that the last block has spent. */
+    synchronized List<OutPoint> lockedOutputs() {
+        return new ArrayList<>(locks.keySet());
+    }
+
     synchronized Optional<Transaction> transaction(Hash txid) {
         return findUndecided(transactions, txid);
     }

@@ -26,6 +26,7 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.query.CoinCount;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.LockedPayments;
 import io.timecoin.node.store.query.TransactionLocation;
@@ -33,10 +34,15 @@ import io.timecoin.node.store.query.UtxoSetSummary;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RepairTable;
 import io.timecoin.node.store.table.ReportedPaymentTable;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -145,23 +151,43 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     @Override
-    public UtxoSetSummary utxoSetSummary() {
-        return rows.withSnapshot(now -> withReader(now).countOutputs());
+    public Optional<UtxoSetSummary> utxoSetSummary(IntPredicate proceed) {
+        return rows.withSnapshot(now -> withReader(now).countOutputs(proceed));
     }
 
-    private UtxoSetSummary countOutputs() {
+    private Optional<UtxoSetSummary> countOutputs(IntPredicate proceed) {
         UtxoStateHash hash = new UtxoStateHash();
         LongSummaryStatistics values = new LongSummaryStatistics();
-        pages().flatMap(List::stream)
-                .forEach(output -> {
-                    hash.add(output);
-                    values.accept(output.value());
-                });
-        ChainState head =
-                rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
-                        .orElseThrow(() -> rows.corrupt("there is no head"));
-        return new UtxoSetSummary(
-                head.height(), head.hash(), values.getCount(), values.getSum(), hash.end());
+        for (Iterator<List<Utxo>> pages = pages().iterator(); pages.hasNext(); ) {
+            List<Utxo> page = pages.next();
+            if (!proceed.test(CoinCount.percentBelow(page.getFirst().outpoint()))) {
+                return Optional.empty();
+            }
+            for (Utxo output : page) {
+                hash.add(output);
+                values.accept(output.value());
+            }
+        }
+        ChainState head = head();
+        return Optional.of(
+                new UtxoSetSummary(
+                        head.height(),
+                        head.hash(),
+                        values.getCount(),
+                        values.getSum(),
+                        hash.end()));
+    }
+
+    ChainState head() {
+        return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
+                .orElseThrow(() -> rows.corrupt("there is no head"));
+    }
+
+    @Override
+    public Optional<CoinCount> countCoins(
+            Bytes script, CoinCount known, Predicate<CoinCount> proceed) {
+        return backlog.whenIndexed(
+                rows, now -> new CoinCounter(now, withReader(now), script).count(known, proceed));
     }
 
     private Utxo output(Database.Row row) {
@@ -273,6 +299,20 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                         Bincode.encode(outpoint),
                         () -> "lock of " + outpoint,
                         LedgerCodec::toLock);
+    }
+
+    @Override
+    public Stream<OutPoint> lockedOutputs() {
+        Set<OutPoint> recent = new HashSet<>(journal.lockedOutputs());
+        Stream<OutPoint> evicted =
+                rows.pages(Column.LOCKS, Bytes.EMPTY, OUTPUTS_PER_PAGE)
+                        .flatMap(List::stream)
+                        .map(row ->
+                                rows.decode(
+                                        () -> "the key of a lock",
+                                        row.key(),
+                                        Bincode::decodeOutPoint));
+        return Stream.concat(recent.stream(), evicted.filter(output -> !recent.contains(output)));
     }
 
     @Override

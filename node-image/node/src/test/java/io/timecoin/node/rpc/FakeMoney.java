@@ -36,6 +36,7 @@ import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.step.Slices;
+import io.timecoin.node.store.query.CoinCount;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
@@ -44,8 +45,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -64,6 +68,8 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     private static final Instant NOW = Instant.ofEpochSecond(1_795_168_812);
 
     private final CountDownLatch reading = new CountDownLatch(1);
+    private final List<Thread> scanning = new CopyOnWriteArrayList<>();
+    private final List<Boolean> scans = new CopyOnWriteArrayList<>();
     private volatile List<Utxo> rewards = List.of();
     private volatile List<TransactionLocation> history = List.of(FIRST);
     private volatile Optional<OutputLock> lock = Optional.empty();
@@ -173,16 +179,51 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public UtxoSetSummary utxoSetSummary() {
+    public List<Utxo> findAll(List<OutPoint> outpoints) {
+        return outpoints.stream().flatMap(outpoint -> find(outpoint).stream()).toList();
+    }
+
+    @Override
+    public Stream<OutPoint> lockedOutputs() {
+        return lock.map(_ -> COIN).stream();
+    }
+
+    @Override
+    public Optional<CoinCount> countCoins(
+            Bytes script, CoinCount known, Predicate<CoinCount> proceed) {
+        List<Utxo> all = outputsOf(script, Optional.empty(), Integer.MAX_VALUE);
+        return Optional.of(
+                CoinCount.NONE
+                        .at(0, FakeNode.GENESIS.block().hash())
+                        .plus(all.size(), all.stream().mapToLong(Utxo::value).sum())
+                        .completed());
+    }
+
+    /** Returns whether each scan of the UTXO set has run to its end, once their threads have ended. */
+    public List<Boolean> awaitScans() throws InterruptedException {
+        for (Thread thread : scanning) {
+            thread.join();
+        }
+        return List.copyOf(scans);
+    }
+
+    @Override
+    public Optional<UtxoSetSummary> utxoSetSummary(IntPredicate proceed) {
+        scanning.add(Thread.currentThread());
+        var _ = proceed.test(40);
         reading.countDown();
         try {
             finish.await();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+        scans.add(proceed.test(80));
         UtxoStateHash hash = new UtxoStateHash();
         hash.add(OWNED);
-        return new UtxoSetSummary(0, FakeNode.GENESIS.block().hash(), 1, OWNED.value(), hash.end());
+        return Optional.of(
+                        new UtxoSetSummary(
+                                0, FakeNode.GENESIS.block().hash(), 1, OWNED.value(), hash.end()))
+                .filter(_ -> scans.getLast());
     }
 
     @Override

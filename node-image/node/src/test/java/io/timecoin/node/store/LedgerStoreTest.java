@@ -103,8 +103,9 @@ class LedgerStoreTest {
                             .toList();
             outputs.forEach(expected::add);
 
-            assertThat(store.ledger().utxoSetSummary())
-                    .isEqualTo(
+            assertThat(store.ledger().utxoSetSummary(_ -> false)).isEmpty();
+            assertThat(store.ledger().utxoSetSummary(_ -> true))
+                    .contains(
                             new UtxoSetSummary(
                                     2,
                                     chain.head().hash(),

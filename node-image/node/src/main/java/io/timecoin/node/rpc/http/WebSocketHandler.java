@@ -13,6 +13,8 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,6 +43,10 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     private final ServerContext server;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final SocketEndpoint.Session session;
+
+    /** The threads that answer this socket's messages. */
+    private final Set<Thread> answering = ConcurrentHashMap.newKeySet();
+
     private int inWork;
     private long bytesInWork;
     private int unanswered;
@@ -96,14 +102,24 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
                         });
     }
 
-    private Optional<Payload> answer(String message, MemoryBudget.Lease memory)
-            throws InterruptedException {
+    /** A message that arrived just before the socket closed is still begun, so that a payment in it is submitted. */
+    private Optional<Payload> answer(String message, MemoryBudget.Lease memory) {
+        Thread thread = Thread.currentThread();
+        answering.add(thread);
+        if (!channel.isActive()) {
+            thread.interrupt();
+        }
         try {
             return session.answer(message, memory);
+        } catch (InterruptedException e) {
+            // The socket has closed, so nobody awaits an answer.
+            return Optional.empty();
         } catch (RuntimeException e) {
             LOG.error("internal error while handling a WebSocket message", e);
             channel.eventLoop().execute(() -> close(WebSocketCloseStatus.INTERNAL_SERVER_ERROR));
             return Optional.empty();
+        } finally {
+            answering.remove(thread);
         }
     }
 
@@ -187,6 +203,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         server.connections().closed(channel);
+        answering.forEach(Thread::interrupt);
         session.closed();
     }
 

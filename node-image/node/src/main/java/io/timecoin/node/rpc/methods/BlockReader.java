@@ -30,6 +30,9 @@ final class BlockReader {
     /** Returns empty if the block has been pruned since the position was read. */
     Optional<Confirmed> at(TransactionLocation location) throws InterruptedException {
         if (location.height() != height) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("the caller has gone");
+            }
             height = location.height();
             // Read the undo data first: if the block is still there afterwards, neither was pruned.
             spent = node.ledger().spentOutputs(height);

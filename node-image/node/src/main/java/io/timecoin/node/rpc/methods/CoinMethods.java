@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -21,16 +21,18 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
+import io.timecoin.node.store.query.CoinCount;
+import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 
 /** Implements the methods for balances, unspent outputs and address history (api.md). */
-record CoinMethods(NodeQuery node) {
+record CoinMethods(NodeQuery node, KeptCounts counts) {
     /** Maximum addresses per call; a larger wallet needs several calls. */
     private static final int MAX_ADDRESSES = 1_000;
 
@@ -43,6 +45,7 @@ record CoinMethods(NodeQuery node) {
     List<Method> methods() {
         return List.of(
                 new Method("getbalance", CLIENT, LIGHT, List.of("address"), this::balance),
+                new Method("getaddresssummary", CLIENT, LIGHT, List.of("addresses"), this::summary),
                 new Method(
                         "listunspent",
                         CLIENT,
@@ -69,15 +72,50 @@ record CoinMethods(NodeQuery node) {
                 parameters.has("address")
                         ? address(parameters.text("address"), node)
                         : node.ownAddress().toString();
-        long sum =
-                outputs(
-                        Set.of(address),
-                        Optional.empty(),
-                        outputs ->
-                                outputs.filter(OwnedOutputs.Owned::isSpendable)
-                                        .mapToLong(output -> output.utxo().value())
-                                        .reduce(0, Math::addExact));
-        return DecimalNode.valueOf(Amounts.decimal(sum));
+        Balances.OfAddress totals =
+                balances(Set.of(address)).balances().byAddress().values().iterator().next();
+        return DecimalNode.valueOf(Amounts.decimal(totals.spendable().units()));
+    }
+
+    private JsonNode summary(Parameters parameters) throws CallException, InterruptedException {
+        BalancesAt now = balances(requiredAddresses(parameters, node));
+        ObjectNode json = Json.object().put("height", now.height());
+        ArrayNode list = json.putArray("addresses");
+        now.balances()
+                .byAddress()
+                .forEach((address, totals) -> {
+                    ObjectNode entry = list.addObject().put("address", address);
+                    entry.set("confirmed", json(totals.confirmed()));
+                    entry.set("spendable", json(totals.spendable()));
+                    entry.set("collateral", json(totals.collateral()));
+                    entry.set("locked", json(totals.locked()));
+                });
+        ArrayNode held = json.putArray("held");
+        now.balances().held().forEach(output -> held.add(confirmed(output, now.height()).toJson()));
+        return json.put("held_complete", now.balances().isHeldComplete());
+    }
+
+    private static ObjectNode json(Balances.Total total) {
+        return Json.object()
+                .put("amount", Amounts.decimal(total.units()))
+                .put("coins", total.coins());
+    }
+
+    private record BalancesAt(long height, Balances balances) {}
+
+    /** Counts before it reads the mempool, which would be out of date after a long count. */
+    private BalancesAt balances(Set<String> addresses) throws CallException, InterruptedException {
+        Map<String, CoinCount> counted = counts.of(addresses, node.ledger());
+        return withOutputs(
+                addresses,
+                (ledger, outputs) -> {
+                    // A block may have come since.
+                    counted.replaceAll((address, count) ->
+                            ledger.countCoins(Bytes.utf8(address), count, _ -> true).orElseThrow());
+                    return new BalancesAt(
+                            counted.values().iterator().next().height(),
+                            new Balances(counted, outputs));
+                });
     }
 
     private JsonNode unspent(Parameters parameters) throws CallException, InterruptedException {
@@ -95,11 +133,11 @@ record CoinMethods(NodeQuery node) {
                         : Optional.empty();
         long head = node.status().chain().height();
         List<ObjectNode> page =
-                outputs(
+                withOutputs(
                         addresses,
-                        after,
-                        outputs ->
-                                outputs.filter(output -> all || output.isSpendable())
+                        (_, outputs) ->
+                                outputs.after(after)
+                                        .filter(output -> all || output.isSpendable())
                                         .map(output -> confirmed(output, head))
                                         .filter(output -> output.isBetween(least, most))
                                         .limit(limit)
@@ -108,28 +146,17 @@ record CoinMethods(NodeQuery node) {
         return Json.array().addAll(page);
     }
 
-    /**
-     * Streams a consistent snapshot of the addresses' outputs that no final transaction spends.
-     *
-     * @param after the last output of the previous page
-     */
-    private <T> T outputs(
-            Set<String> addresses,
-            Optional<OutPoint> after,
-            Function<Stream<OwnedOutputs.Owned>, T> use)
+    /** Runs a query on a consistent snapshot of the chain and of the addresses' outputs. */
+    private <T> T withOutputs(Set<String> addresses, BiFunction<LedgerIndex, OwnedOutputs, T> use)
             throws InterruptedException {
         List<PendingView> pending = node.finality(finality -> finality.contents().pending());
         Set<OutPoint> collateral = node.collateral();
+        NetworkType network = node.genesis().type();
         return node.ledger()
                 .withSnapshot(ledger ->
                         use.apply(
-                                new OwnedOutputs(
-                                                ledger,
-                                                addresses,
-                                                pending,
-                                                collateral,
-                                                node.genesis().type())
-                                        .after(after)));
+                                ledger,
+                                new OwnedOutputs(ledger, addresses, pending, collateral, network)));
     }
 
     private Unspent confirmed(OwnedOutputs.Owned output, long head) {
@@ -152,7 +179,7 @@ record CoinMethods(NodeQuery node) {
             Utxo utxo = output.utxo();
             ObjectNode json =
                     Json.object()
-                            .put("address", OutputOwner.account(utxo.scriptPubkey()).toUtf8())
+                            .put("address", LedgerView.owner(utxo))
                             .put("amount", Amounts.decimal(utxo.value()))
                             .put("confirmations", confirmations)
                             .put("safe", true)
@@ -220,8 +247,20 @@ record CoinMethods(NodeQuery node) {
                                 "before: no block has the transaction " + txid));
     }
 
+    /** Parses the {@code addresses} parameter, which must not be empty. */
+    static Set<String> requiredAddresses(Parameters parameters, NodeQuery node)
+            throws CallException {
+        Set<String> addresses = addresses(parameters, node);
+        if (addresses.isEmpty()) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER, "addresses must name at least one address");
+        }
+        return addresses;
+    }
+
     /** Parses the {@code addresses} parameter; empty if it is omitted. */
-    static Set<String> addresses(Parameters parameters, NodeQuery node) throws CallException {
+    private static Set<String> addresses(Parameters parameters, NodeQuery node)
+            throws CallException {
         Set<String> addresses = new LinkedHashSet<>();
         for (String text : parameters.optionalStrings("addresses", MAX_ADDRESSES)) {
             addresses.add(address(text, node));

@@ -34,6 +34,11 @@ public final class LedgerView {
                 : Optional.empty();
     }
 
+    /** Returns the address that owns an output, which for collateral is not its script. */
+    static String owner(Utxo output) {
+        return OutputOwner.account(output.scriptPubkey()).toUtf8();
+    }
+
     /** Returns the amount that a transaction pays to an address, in units of 10^-8 TIME. */
     static long received(Transaction transaction, String address) {
         return transaction.outputs().stream()

@@ -17,9 +17,9 @@ public final class Methods {
     public static List<Method> of(NodeQuery node, Predicate<String> served) {
         return Stream.of(
                         new ChainMethods(node).methods(),
-                        new CoinMethods(node).methods(),
+                        new CoinMethods(node, new KeptCounts(System::nanoTime)).methods(),
                         new TransferMethod(node).methods(),
-                        OutputSetMethod.of(node),
+                        OutputSetMethod.of(node, System::nanoTime),
                         new TransactionMethods(node).methods(),
                         new MempoolMethods(node).methods(),
                         new FinalityMethods(node).methods(),

@@ -3,7 +3,6 @@ package io.timecoin.node.rpc.methods;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.finality.api.OutputLock;
@@ -20,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * therefore continue where the previous one ended, whatever was spent in between.
  */
 final class OwnedOutputs {
+    /** Outputs in one lookup, and so many that reading them all is cheap. */
+    private static final int PAGE = 1_000;
+
     private final LedgerIndex money;
     private final Set<String> addresses;
     private final Set<OutPoint> collateral;
@@ -69,9 +72,7 @@ final class OwnedOutputs {
             if (one.isFinal()) {
                 spent.addAll(one.transaction().spends());
                 Utxo.createdBy(one.transaction()).stream()
-                        .filter(utxo ->
-                                addresses.contains(
-                                        OutputOwner.account(utxo.scriptPubkey()).toUtf8()))
+                        .filter(this::isOwned)
                         .map(utxo -> new Found(utxo, false))
                         .forEach(found -> unconfirmed.put(found.key(), found));
             } else {
@@ -83,6 +84,59 @@ final class OwnedOutputs {
 
     /** @param start the last output of the previous page */
     Stream<Owned> after(Optional<OutPoint> start) {
+        List<SortedMerge.Source<Found>> sources = inBlocks(start);
+        Bytes above = start.map(Bincode::encode).orElse(Bytes.EMPTY);
+        sources.add((last, limit) ->
+                unconfirmed.tailMap(last.map(Found::key).orElse(above), false).values().stream()
+                        .limit(limit)
+                        .toList());
+        return SortedMerge.of(sources, Comparator.comparing(Found::key))
+                .filter(this::isUnspent)
+                .map(this::owned);
+    }
+
+    /**
+     * Returns outputs in blocks, among them all that are spent or not spendable. It reads either every output of the
+     * addresses or every output that is in use, whichever are fewer.
+     *
+     * @param coins how many outputs the addresses have in blocks
+     */
+    Stream<Utxo> possiblyHeld(long coins) {
+        if (coins <= PAGE + (long) spent.size() + spending.size() + collateral.size()) {
+            return SortedMerge.of(inBlocks(Optional.empty()), Comparator.comparing(Found::key))
+                    .map(Found::utxo);
+        }
+        Set<OutPoint> inUse = new HashSet<>(spent);
+        inUse.addAll(spending.keySet());
+        inUse.addAll(collateral);
+        return Stream.concat(
+                        inUse.stream(), money.lockedOutputs().filter(one -> !inUse.contains(one)))
+                .gather(Gatherers.windowFixed(PAGE))
+                .flatMap(page -> money.findAll(page).stream())
+                .filter(this::isOwned);
+    }
+
+    /** Returns an output in a block with its spendability; empty if a final transaction spends it. */
+    Optional<Owned> ifUnspent(Utxo inBlock) {
+        return Optional.of(new Found(inBlock, true)).filter(this::isUnspent).map(this::owned);
+    }
+
+    /** Returns the outputs of final transactions. A block may have included some since the mempool was read. */
+    Stream<Owned> outsideBlocks() {
+        return unconfirmed.values().stream()
+                .filter(found -> isUnspent(found) && money.find(found.utxo().outpoint()).isEmpty())
+                .map(this::owned);
+    }
+
+    private boolean isOwned(Utxo utxo) {
+        return addresses.contains(LedgerView.owner(utxo));
+    }
+
+    private boolean isUnspent(Found found) {
+        return !spent.contains(found.utxo().outpoint());
+    }
+
+    private List<SortedMerge.Source<Found>> inBlocks(Optional<OutPoint> start) {
         List<SortedMerge.Source<Found>> sources = new ArrayList<>();
         for (String address : addresses) {
             sources.add((last, limit) ->
@@ -95,14 +149,7 @@ final class OwnedOutputs {
                             .map(utxo -> new Found(utxo, true))
                             .toList());
         }
-        Bytes above = start.map(Bincode::encode).orElse(Bytes.EMPTY);
-        sources.add((last, limit) ->
-                unconfirmed.tailMap(last.map(Found::key).orElse(above), false).values().stream()
-                        .limit(limit)
-                        .toList());
-        return SortedMerge.of(sources, Comparator.comparing(Found::key))
-                .filter(found -> !spent.contains(found.utxo().outpoint()))
-                .map(this::owned);
+        return sources;
     }
 
     private Owned owned(Found found) {

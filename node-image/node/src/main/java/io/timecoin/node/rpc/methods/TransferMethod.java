@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
@@ -52,11 +51,7 @@ record TransferMethod(NodeQuery node) {
     }
 
     private JsonNode list(Parameters parameters) throws CallException, InterruptedException {
-        Set<String> addresses = CoinMethods.addresses(parameters, node);
-        if (addresses.isEmpty()) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER, "addresses must name at least one address");
-        }
+        Set<String> addresses = CoinMethods.requiredAddresses(parameters, node);
         Optional<TransactionLocation> after =
                 parameters.has("after")
                         ? Optional.of(place(parameters.text("after")))
@@ -183,15 +178,16 @@ record TransferMethod(NodeQuery node) {
                     Amounts.decimal(
                             sum(
                                     inputs.stream()
-                                            .filter(input -> addresses.contains(owner(input)))
+                                            .filter(input ->
+                                                    addresses.contains(LedgerView.owner(input)))
                                             .toList())));
         }
         ArrayNode received = json.putArray("received");
         for (Utxo output : outputs) {
-            if (addresses.contains(owner(output))) {
+            if (addresses.contains(LedgerView.owner(output))) {
                 ObjectNode one =
                         received.addObject()
-                                .put("address", owner(output))
+                                .put("address", LedgerView.owner(output))
                                 .put("vout", output.outpoint().vout())
                                 .put("amount", Amounts.decimal(output.value()));
                 LedgerView.registered(output.scriptPubkey(), node.genesis().type())
@@ -203,14 +199,10 @@ record TransferMethod(NodeQuery node) {
         if (sends) {
             outputs.stream()
                     .filter(output -> output.value() > 0)
-                    .map(TransferMethod::owner)
+                    .map(LedgerView::owner)
                     .distinct()
                     .forEach(recipients::add);
         }
-    }
-
-    private static String owner(Utxo output) {
-        return OutputOwner.account(output.scriptPubkey()).toUtf8();
     }
 
     private static long sum(List<Utxo> outputs) {

@@ -1,5 +1,6 @@
 package io.timecoin.node.store.codec;
 
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeReader;
 import io.timecoin.node.chain.BincodeWriter;
@@ -12,6 +13,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.store.query.TransactionLocation;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,6 +24,11 @@ public final class LedgerCodec {
     private static final int OUT_POINT_BYTES = Hash.LENGTH + Integer.BYTES;
     public static final int LOCATION_BYTES = Long.BYTES + Integer.BYTES;
     private static final int MIN_UTXO_BYTES = Long.BYTES;
+
+    /** An encoded output is its outpoint, its value, the length of its script, the script and the address. */
+    private static final int SCRIPT_LENGTH_AT = OUT_POINT_BYTES + Long.BYTES;
+
+    private static final int SCRIPT_AT = SCRIPT_LENGTH_AT + Long.BYTES;
 
     private LedgerCodec() {}
 
@@ -44,6 +51,32 @@ public final class LedgerCodec {
     /** Returns the key of a bincode-encoded output: the outpoint with which it begins. */
     public static Bytes outputKey(Bytes output) {
         return output.slice(0, OUT_POINT_BYTES);
+    }
+
+    /** Returns the value of a bincode-encoded output. */
+    public static long outputValue(Bytes output) {
+        return u64At(output, OUT_POINT_BYTES);
+    }
+
+    /** Whether a bincode-encoded output has a whole script that is too short to be collateral. */
+    public static boolean hasShortScript(Bytes output) {
+        if (output.length() < SCRIPT_AT) {
+            return false;
+        }
+        long length = u64At(output, SCRIPT_LENGTH_AT);
+        return length >= 0 && length <= Math.min(Address.MAX_LENGTH, output.length() - SCRIPT_AT);
+    }
+
+    /** Whether a bincode-encoded output {@linkplain #hasShortScript with a short script} has this one. */
+    public static boolean hasScript(Bytes output, Bytes script) {
+        return u64At(output, SCRIPT_LENGTH_AT) == script.length()
+                && Arrays.equals(
+                        output.toArrayUnsafe(),
+                        SCRIPT_AT,
+                        SCRIPT_AT + script.length(),
+                        script.toArrayUnsafe(),
+                        0,
+                        script.length());
     }
 
     /** Returns the smallest key that sorts after the given one. */
@@ -117,6 +150,15 @@ public final class LedgerCodec {
     public static List<Utxo> toUndo(Bytes image) {
         return BincodeReader.readAll(
                 image, in -> in.list(MIN_UTXO_BYTES, () -> Bincode.decodeUtxo(in.bytes())));
+    }
+
+    /** Copies nothing, because a count calls it for millions of outputs. */
+    private static long u64At(Bytes image, int at) {
+        long value = 0;
+        for (int i = Long.BYTES - 1; i >= 0; i--) {
+            value = (value << Byte.SIZE) | Byte.toUnsignedLong(image.get(at + i));
+        }
+        return value;
     }
 
     private static Bytes tail(Bytes key, int length) {

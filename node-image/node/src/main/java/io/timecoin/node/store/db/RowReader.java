@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,6 +44,8 @@ public final class RowReader {
     /**
      * Runs a query on a consistent snapshot, which later writes do not affect. The query is aborted if the database is
      * closing.
+     *
+     * @throws CancellationException from the next read after the thread is interrupted
      */
     public <T> T withSnapshot(Function<RowReader, T> question) {
         return isSnapshot ? question.apply(this) : database.withSnapshot(question);
@@ -165,6 +168,31 @@ public final class RowReader {
                 .orElse(List.of());
     }
 
+    /**
+     * Passes on the values from an inclusive start key in ascending order, and leaves the cache as it is.
+     *
+     * @return how many there were
+     */
+    public int visitValues(Column column, Bytes from, int limit, Consumer<Bytes> visitor) {
+        return in(
+                        column,
+                        family -> {
+                            try (ReadOptions once = new ReadOptions(options).setFillCache(false);
+                                    RocksIterator rows = rocks.newIterator(family, once)) {
+                                int count = 0;
+                                for (rows.seek(from.toArray());
+                                        count < limit && rows.isValid();
+                                        rows.next()) {
+                                    visitor.accept(Bytes.wrap(rows.value()));
+                                    count++;
+                                }
+                                rows.status();
+                                return count;
+                            }
+                        })
+                .orElse(0);
+    }
+
     /** Rows in descending order, all below the key {@code from}. */
     public List<Row> scanBack(Column column, Bytes prefix, Bytes from, int limit) {
         return iterate(
@@ -213,6 +241,9 @@ public final class RowReader {
     private <T> Optional<T> in(Column column, Read<T> read) {
         if (isSnapshot) {
             database.abortIfClosing();
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("the query was interrupted");
+            }
         }
         return database.whileOpen(() -> {
             Optional<ColumnFamilyHandle> family = database.family(column);

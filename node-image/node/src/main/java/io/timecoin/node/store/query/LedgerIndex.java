@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers queries about the transactions and outputs of the committed chain. */
 public interface LedgerIndex {
@@ -19,11 +22,15 @@ public interface LedgerIndex {
      * Runs a query on a consistent snapshot of the chain, which later blocks do not affect.
      *
      * @throws IllegalStateException if the node stops before the query completes
+     * @throws CancellationException if the thread is interrupted
      */
     <T> T withSnapshot(Function<LedgerIndex, T> question);
 
     /** Finds an output in the UTXO set. */
     Optional<Utxo> find(OutPoint outpoint);
+
+    /** Finds those of the outputs that are in the UTXO set. */
+    List<Utxo> findAll(List<OutPoint> outpoints);
 
     /**
      * Returns the UTXOs that pay to a script, ordered by outpoint.
@@ -32,8 +39,23 @@ public interface LedgerIndex {
      */
     List<Utxo> outputsOf(Bytes script, Optional<OutPoint> after, int limit);
 
-    /** Summarizes a snapshot of the UTXO set. Reads every output, which takes seconds for a million. */
-    UtxoSetSummary utxoSetSummary();
+    /**
+     * Counts the UTXOs that pay to a script, in a snapshot. It reads only what an earlier count lacks: the later blocks
+     * that involve the script, and the outputs that the count has not passed.
+     *
+     * @param known any earlier count for this script, or {@link CoinCount#NONE}
+     * @param proceed receives an unfinished count after each step, and returns whether to continue
+     * @return empty if {@code proceed} has ended the count
+     */
+    Optional<CoinCount> countCoins(Bytes script, CoinCount known, Predicate<CoinCount> proceed);
+
+    /**
+     * Summarizes a snapshot of the UTXO set. Reads every output, which takes seconds for a million.
+     *
+     * @param proceed receives the percentage that is done before each page of outputs, and returns whether to continue
+     * @return empty if {@code proceed} has ended the scan
+     */
+    Optional<UtxoSetSummary> utxoSetSummary(IntPredicate proceed);
 
     /** Returns a transaction's location in the chain, if it is in a block. */
     Optional<TransactionLocation> location(Hash txid);
@@ -56,6 +78,9 @@ public interface LedgerIndex {
 
     /** Returns this node's lock on an output. */
     Optional<OutputLock> lock(OutPoint outpoint);
+
+    /** Returns each output that has a {@link #lock} once, and possibly some that are spent. */
+    Stream<OutPoint> lockedOutputs();
 
     /** Returns the transaction and block that spent an output, if any. */
     Optional<UtxoState> spent(OutPoint outpoint);

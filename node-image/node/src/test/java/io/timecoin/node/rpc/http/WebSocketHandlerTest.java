@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +32,9 @@ class WebSocketHandlerTest {
 
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final EmbeddedChannel channel = new ConnectedChannel();
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> tested = new CompletableFuture<>();
     private MemoryBudget budget;
 
     @BeforeEach
@@ -67,6 +72,7 @@ class WebSocketHandlerTest {
     @AfterEach
     void stop() {
         var _ = channel.close();
+        tested.complete(true);
         workers.close();
     }
 
@@ -109,6 +115,18 @@ class WebSocketHandlerTest {
         assertThat(channel.config().isAutoRead()).isTrue();
     }
 
+    @Test
+    void workOnAMessageStopsWhenItsSocketCloses() throws InterruptedException {
+        channel.pipeline()
+                .context(IncomingMessages.class)
+                .fireChannelRead(new TextWebSocketFrame("a long call"));
+        begun.await();
+
+        var _ = channel.close();
+
+        assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
+    }
+
     /** Advances the clock by one block, sends its notification, and returns the first outbound frame. */
     private Object tellOfBlock() {
         channel.advanceTimeBy(BLOCK_SECONDS, TimeUnit.SECONDS);
@@ -126,10 +144,21 @@ class WebSocketHandlerTest {
         }
     }
 
-    private static final class Listening implements SocketEndpoint.Session {
+    /** Works on a message until it is interrupted. */
+    private final class Listening implements SocketEndpoint.Session {
         @Override
-        public Optional<Payload> answer(String message, MemoryBudget.Lease memory) {
-            return Optional.empty();
+        public Optional<Payload> answer(String message, MemoryBudget.Lease memory)
+                throws InterruptedException {
+            try {
+                begun.countDown();
+                new CountDownLatch(1).await();
+                return Optional.empty();
+            } finally {
+                ended.countDown();
+                // An embedded channel is not thread-safe, so its worker returns only after the
+                // test.
+                tested.join();
+            }
         }
 
         @Override

@@ -95,7 +95,7 @@ class CoinMethodsTest {
 
     @Test
     @Tag("slow")
-    void pagesOfCoinsHaveEachOnceAndWhatIsFilteredTakesNoRoom() throws Exception {
+    void pagingListsEachCoinOnceAndFilteredCoinsDoNotCountTowardsTheLimit() throws Exception {
         node.ledger().reward(10_500);
         List<String> listed = new ArrayList<>();
         JsonNode page = call("listunspent");

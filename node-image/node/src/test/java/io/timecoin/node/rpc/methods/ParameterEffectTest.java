@@ -78,6 +78,7 @@ class ParameterEffectTest {
                 new Pair("getblockproof.height", "0", "1"),
                 new Pair("getmembershipchanges.above", "0", "5"),
                 new Pair("getbalance.address", OWNER, OTHER),
+                new Pair("getaddresssummary.addresses", "[" + OWNER + "]", "[" + OTHER + "]"),
                 new Pair("listunspent.minconf", "0", "1"),
                 new Pair("listunspent.maxconf", "9", "0", "'include_unspendable':true"),
                 new Pair("listunspent.addresses", "[" + OWNER + "]", "[" + OTHER + "]"),
