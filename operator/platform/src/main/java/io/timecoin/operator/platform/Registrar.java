@@ -11,13 +11,18 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TransactionVerdict.Invalid;
 import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
+import io.timecoin.operator.rollout.reconcile.SpecAddresses;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Registration;
@@ -30,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Registers and deregisters masternodes, paying with the network's funding key. The platform repeats each call until
@@ -38,7 +44,8 @@ import java.util.stream.Collectors;
  * <p>A double spend may freeze the coin (finality.md). So a transaction is persisted before it is sent and
  * resent if it was lost, and nothing else is signed for its masternode until it is in a block or another transaction
  * has spent its input. For the same reason the caller must keep faucets and load generators off the funding key
- * meanwhile.
+ * meanwhile. A node's refusal never ends this, because another node may have accepted the transaction. Only one whose
+ * own bytes are invalid under every rule set is ignored: no masternode can have locked its input.
  *
  * <p>A deregistration returns the collateral, by spending the output that locks it. Collateral that a pool's
  * {@code collateralAddress} owns never returns, so it is paid once for each time that the spec adds the masternode.
@@ -58,6 +65,7 @@ public final class Registrar {
     private static final long RESERVE = 9 * Fees.MINIMUM;
 
     private final Genesis genesis;
+    private final TransactionRules rules;
     private final RpcClient node;
     private final OwnedKey funding;
     private final Address owner;
@@ -76,6 +84,9 @@ public final class Registrar {
             RegistrationStore sent,
             InstantSource clock) {
         this.genesis = genesis;
+        this.rules =
+                new TransactionRules(
+                        genesis.type(), genesis.hash(), genesis.admission(), new Ed25519());
         this.node = node;
         this.funding = funding;
         this.owner = funding.address(genesis.type());
@@ -115,6 +126,10 @@ public final class Registrar {
                 // It was deregistered externally: reclaim the old collateral before locking more.
                 leave(name, key);
                 return;
+            }
+            Optional<String> mistyped = SpecAddresses.refusal(masternode.pool());
+            if (mistyped.isPresent()) {
+                throw new RefusedException("a valid address: " + mistyped.get());
             }
             Optional<Address> cold = collateralAddress(masternode, key);
             if (cold.isPresent()) {
@@ -158,26 +173,22 @@ public final class Registrar {
         return Amounts.decimal(units).stripTrailingZeros().toPlainString();
     }
 
-    /** Validates what the CRD cannot: the checksum, and that the network does not hold the address's key. */
+    /** Checks that the address belongs to this chain, and that the network does not hold its key. */
     private Optional<Address> collateralAddress(Masternodes.Desired masternode, MasternodeKey key)
             throws RefusedException {
         String text = masternode.pool().collateralAddress();
         if (text == null) {
             return Optional.empty();
         }
+        Address address = Address.parse(text);
         String problem;
-        try {
-            Address address = Address.parse(text);
-            if (address.network() != genesis.type()) {
-                problem = "it belongs to the " + address.network().wireName();
-            } else if (address.equals(owner)
-                    || address.equals(Address.of(key.publicKey(), genesis.type()))) {
-                problem = "this network holds its key";
-            } else {
-                return Optional.of(address);
-            }
-        } catch (IllegalArgumentException e) {
-            problem = e.getMessage();
+        if (address.network() != genesis.type()) {
+            problem = "it belongs to the " + address.network().wireName();
+        } else if (address.equals(owner)
+                || address.equals(Address.of(key.publicKey(), genesis.type()))) {
+            problem = "this network holds its key";
+        } else {
+            return Optional.of(address);
         }
         throw new RefusedException(
                 "a pool with a usable collateralAddress instead of %s: %s. No coins were sent; replace pool %s"
@@ -271,7 +282,7 @@ public final class Registrar {
     }
 
     private void join(KeyedMasternode masternode, MasternodeKey key, Address holder)
-            throws RpcException, WalletException, InterruptedException {
+            throws RefusedException, RpcException, WalletException, InterruptedException {
         Member member = masternode.member(genesis.type());
         signAndSend(
                 masternode.name(),
@@ -282,7 +293,7 @@ public final class Registrar {
     }
 
     private void leave(String masternode, MasternodeKey key)
-            throws RpcException, WalletException, InterruptedException {
+            throws RefusedException, RpcException, WalletException, InterruptedException {
         Optional<Coin> collateral = collateral(masternode);
         signAndSend(
                 masternode,
@@ -302,8 +313,14 @@ public final class Registrar {
             long locked,
             Address holder,
             Function<OutPoint, MembershipRecord> record)
-            throws RpcException, WalletException, InterruptedException {
+            throws RefusedException, RpcException, WalletException, InterruptedException {
         Transaction transaction = sign(coins, locked, holder, record);
+        Optional<Invalid> fault = permanentFault(transaction);
+        if (fault.isPresent()) {
+            throw new RefusedException(
+                    "a spec that the chain accepts: the transaction of %s would be invalid (%s), and was not sent. Correct or remove its pool"
+                            .formatted(masternode, fault.get().code()));
+        }
         sent.persist(masternode, transaction);
         node.call(Calls.send(transaction));
     }
@@ -341,6 +358,7 @@ public final class Registrar {
                 sent.all().entrySet().stream()
                         .filter(other -> !other.getKey().equals(masternode))
                         .map(Map.Entry::getValue)
+                        .filter(transaction -> permanentFault(transaction).isEmpty())
                         .flatMap(transaction -> transaction.spends().stream())
                         .collect(Collectors.toUnmodifiableSet());
         return new NodeCoins(node)
@@ -371,6 +389,15 @@ public final class Registrar {
     }
 
     private Optional<Transaction> last(String masternode) {
-        return Optional.ofNullable(sent.all().get(masternode));
+        return Optional.ofNullable(sent.all().get(masternode))
+                .filter(transaction -> permanentFault(transaction).isEmpty());
+    }
+
+    /** Returns the rule that a transaction breaks under every rule set, whatever the state of the chain is. */
+    private Optional<Invalid> permanentFault(Transaction transaction) {
+        boolean isAlwaysInvalid =
+                Stream.of(RuleSet.values())
+                        .allMatch(set -> rules.under(set).faultOfForm(transaction).isPresent());
+        return isAlwaysInvalid ? rules.faultOfForm(transaction) : Optional.empty();
     }
 }

@@ -245,8 +245,6 @@ class ColdCollateralTest implements RegistrationStore {
     void anUnusableAddressIsRefusedBeforeAnythingIsSigned() throws Exception {
         Map<String, String> problems =
                 Map.of(
-                        "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwn",
-                        "the checksum of the address does not match",
                         wallet.address(NetworkType.MAINNET).toString(),
                         "it belongs to the " + NetworkType.MAINNET.wireName(),
                         hot.toString(),
@@ -258,6 +256,9 @@ class ColdCollateralTest implements RegistrationStore {
             assertThat(register().orElseThrow().message())
                     .contains(problem.getKey() + ": " + problem.getValue());
         }
+        network = network("TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwn");
+        assertThat(register().orElseThrow().message())
+                .contains("8Dwn is mistyped: the checksum of the address does not match");
         assertThat(sent).isEmpty();
     }
 

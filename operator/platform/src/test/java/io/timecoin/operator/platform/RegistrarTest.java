@@ -2,6 +2,7 @@ package io.timecoin.operator.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -12,6 +13,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.wallet.CoinSelection;
@@ -31,10 +33,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistrarTest {
     private static final Instant NOW = Instant.parse("2026-11-01T00:00:00Z");
     private static final long TIME = 100_000_000;
+    private static final String MISTYPED = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwn";
     private static final TimeNetwork NETWORK =
             TimeNetworkCodec.parse(
                     """
@@ -190,6 +195,77 @@ class RegistrarTest {
 
         assertThat(chain.masternodes()).contains("bronze-3");
         assertThat(chain.balance(owner.toString())).isBetween(3_000 * TIME, 3_010 * TIME);
+    }
+
+    @Test
+    void aMistypedRewardAddressIsRefusedBeforeAnythingIsSigned() throws Exception {
+        assertThat(register(rewarding(MISTYPED)).orElseThrow().message())
+                .contains("rewardAddress: " + MISTYPED + " is mistyped", "remove the pool");
+
+        assertThat(kept).isEmpty();
+        assertThat(chain.received()).isEmpty();
+    }
+
+    @Test
+    void aTransactionThatNoRuleSetAcceptsIsNeverStored() throws Exception {
+        String ofMainnet = funding.address(NetworkType.MAINNET).toString();
+
+        assertThat(register(rewarding(ofMainnet)).orElseThrow().message())
+                .contains("would be invalid (UNKNOWN_RECEIVER)");
+        assertThat(kept).isEmpty();
+    }
+
+    /** An older operator stored it. It holds the only coin, which the other masternode needs too. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bronze-3", "free-0"})
+    void aStoredTransactionThatNoRuleSetAcceptsBlocksNeitherItsNameNorItsCoin(String masternode)
+            throws Exception {
+        stop();
+        start(2_000);
+        MasternodeKey key = key("bronze-3");
+        Member member =
+                new KeyedMasternode(rewarding(MISTYPED), key.publicKey())
+                        .member(NetworkType.TESTNET);
+        Signer signer = OwnedKey.of(key.seed()).signer();
+        PendingSpend invalid =
+                Registration.sign(
+                        genesis.hash(),
+                        new NodeCoins(client).of(owner, 0),
+                        1_000 * TIME,
+                        first ->
+                                MembershipRecord.join(member, owner, genesis.hash(), first, signer),
+                        owner,
+                        _ -> funding.signer(),
+                        NOW);
+        kept.put("bronze-3", invalid.transaction());
+
+        assertThat(register(wanted(masternode))).isEmpty();
+        chain.advance();
+
+        assertThat(chain.masternodes()).contains(masternode);
+    }
+
+    @Test
+    void aNodeThatCallsItInvalidIsNoReasonToSignAnother() throws Exception {
+        chain.rejecting(true);
+        register(BRONZE);
+        Transaction signed = kept("bronze-3");
+
+        // Whatever was signed now would differ from the stored transaction.
+        Masternodes.Desired changed = rewarding(owner.toString());
+        assertThat(register(changed)).map(RegistrationBlocker::lacksCoins).contains(false);
+        chain.rejecting(false);
+        assertThat(register(changed)).isEmpty();
+
+        assertThat(chain.received()).containsExactly(signed.txid());
+    }
+
+    /** Returns bronze-3 with this reward address. */
+    private static Masternodes.Desired rewarding(String address) {
+        JsonNode tree = TimeNetworkCodec.toTree(NETWORK);
+        tree.withObject("/spec/masternodes/0").put("rewardAddress", address);
+        return Masternodes.find(TimeNetworkCodec.fromTree(tree).getSpec(), "bronze-3")
+                .orElseThrow();
     }
 
     private void spendEverything() throws Exception {

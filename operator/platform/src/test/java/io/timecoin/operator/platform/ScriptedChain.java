@@ -52,6 +52,7 @@ public final class ScriptedChain implements AutoCloseable {
     private Membership membership;
     private long height;
     private boolean busy;
+    private boolean rejecting;
 
     public ScriptedChain(Genesis genesis) throws IOException {
         this.genesis = genesis;
@@ -120,6 +121,11 @@ public final class ScriptedChain implements AutoCloseable {
         busy = now;
     }
 
+    /** Sets whether the node calls every transaction invalid, as a faulty one might. */
+    synchronized void rejecting(boolean now) {
+        rejecting = now;
+    }
+
     private void add(Utxo utxo) {
         unspent.put(utxo.outpoint(), utxo);
     }
@@ -186,6 +192,9 @@ public final class ScriptedChain implements AutoCloseable {
     private JsonNode send(String hex) throws Refusal {
         if (busy) {
             throw Refusal.of("BUSY", "try again after a block");
+        }
+        if (rejecting) {
+            throw Refusal.of("INVALID", "UNKNOWN_RECEIVER");
         }
         Transaction transaction = decode(hex);
         Hash txid = transaction.txid();

@@ -313,11 +313,11 @@ public final class Forecast {
         ReconcileInput end = scaling.isEmpty() ? context.input() : scaling.getLast().after();
         Roster left = end.roster();
         Stream.concat(
-                        left.joining().stream().flatMap(one -> refusal(one, true).stream()),
-                        left.leaving().stream().flatMap(one -> refusal(one, false).stream()))
+                        left.joining().stream().flatMap(one -> joinRefusal(one).stream()),
+                        left.leaving().stream().flatMap(one -> leaveRefusal(one).stream()))
                 .distinct()
                 .forEach(held::add);
-        boolean mayLeave = left.leaving().stream().anyMatch(one -> refusal(one, false).isEmpty());
+        boolean mayLeave = left.leaving().stream().anyMatch(one -> leaveRefusal(one).isEmpty());
         if (mayLeave) {
             held.add(
                     DeregistrationChecks.refusal(context.input())
@@ -340,8 +340,12 @@ public final class Forecast {
         return held;
     }
 
-    private Optional<String> refusal(Masternode masternode, boolean joins) {
-        return AdmissionPolicy.refusal(context.input().spec().chain(), masternode.tier(), joins);
+    private Optional<String> joinRefusal(Masternode masternode) {
+        return AdmissionPolicy.joinRefusal(context.input().spec(), masternode);
+    }
+
+    private Optional<String> leaveRefusal(Masternode masternode) {
+        return AdmissionPolicy.refusal(context.input().spec().chain(), masternode.tier(), false);
     }
 
     private boolean losesData(Masternode masternode) {

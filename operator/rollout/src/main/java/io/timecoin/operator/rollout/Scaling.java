@@ -153,8 +153,7 @@ final class Scaling {
 
     private static List<Masternode> admittedJoiners(ReconcileInput input) {
         return input.roster().joining().stream()
-                .filter(one ->
-                        AdmissionPolicy.refusal(input.spec().chain(), one.tier(), true).isEmpty())
+                .filter(one -> AdmissionPolicy.joinRefusal(input.spec(), one).isEmpty())
                 .toList();
     }
 

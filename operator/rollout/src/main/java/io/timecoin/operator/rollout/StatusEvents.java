@@ -28,6 +28,7 @@ final class StatusEvents {
                     EventReason.PEER_FLAPPING,
                     EventReason.NOT_A_MASTERNODE,
                     EventReason.COLLATERAL_MISSING,
+                    EventReason.INVALID_ADDRESS,
                     EventReason.UNCONFIRMED,
                     EventReason.ENDORSEMENT_MISSING,
                     EventReason.ABSENT_VOTER_SEATED,

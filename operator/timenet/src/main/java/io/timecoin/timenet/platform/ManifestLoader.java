@@ -10,9 +10,9 @@ import io.timecoin.crds.check.TimeNetworkChecker;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import io.timecoin.node.chain.Address;
 import io.timecoin.node.text.TextDecoder;
 import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.rollout.reconcile.SpecAddresses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -54,7 +54,10 @@ public final class ManifestLoader {
                             + KIND);
         }
         TimeNetwork network = accepted(file.toString(), checker.check(networks.getFirst()));
-        requireValidCollateralAddresses(file, network.getSpec());
+        List<String> mistyped = SpecAddresses.problems(network.getSpec());
+        if (!mistyped.isEmpty()) {
+            throw CommandException.refused(file.toString(), mistyped);
+        }
         List<JsonNode> others =
                 objects.stream().filter(object -> !kind(object).equals(KIND)).toList();
         if (!others.isEmpty()) {
@@ -209,18 +212,6 @@ public final class ManifestLoader {
             throw CommandException.badInput("no permission to read " + file);
         } catch (IOException e) {
             throw CommandException.badInput(file + " cannot be read: " + e.getMessage());
-        }
-    }
-
-    /** The CRD cannot verify a checksum, and the field cannot be corrected once it is stored. */
-    private static void requireValidCollateralAddresses(Path file, TimeNetworkSpec spec) {
-        for (int i = 0; i < spec.masternodes().size(); i++) {
-            String address = spec.masternodes().get(i).collateralAddress();
-            if (address != null) {
-                CommandException.validate(
-                        "%s: spec.masternodes[%d].collateralAddress: ".formatted(file, i),
-                        () -> Address.parse(address));
-            }
         }
     }
 

@@ -42,18 +42,32 @@ class ManifestLoaderTest {
         file = directory.resolve("network.yaml");
     }
 
-    @Test
-    void aCollateralAddressWithATypoIsRefused() throws IOException {
-        String cold =
-                NETWORK.replace(
-                        "tier: Gold",
-                        "tier: Gold, collateralAddress: TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    tier: Gold      | tier: Gold, rewardAddress: ADDRESS             | masternodes[0].rewardAddress
+                    tier: Silver    | tier: Silver, collateralAddress: ADDRESS       | masternodes[1].collateralAddress
+                    admission: Free | allocations: [{address: ADDRESS, amount: "1"}] | chain.allocations[0].address
+                    """)
+    void anAddressWithATypoIsRefused(String place, String written, String field)
+            throws IOException {
+        String address = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
+        String right = NETWORK.replace(place, written.replace("ADDRESS", address));
 
-        assertThat(read(cold)).contains("collateralAddress");
-        assertThatThrownBy(() -> read(cold.replace("8Dwm", "8Dwn")))
+        assertThat(read(right)).contains(address);
+        assertThatThrownBy(() -> read(right.replace("8Dwm", "8Dwn")))
                 .isInstanceOf(CommandException.class)
-                .hasMessageEndingWith(
-                        "spec.masternodes[0].collateralAddress: the checksum of the address does not match");
+                .hasMessageContaining("spec." + field + ": TIME05nNN")
+                .hasMessageEndingWith("is mistyped: the checksum of the address does not match");
+    }
+
+    @Test
+    void thePlaceholderOfTheMainnetExampleIsAnAddress() {
+        Path mainnet = Path.of("../../manifests/networks/mainnet.yaml");
+
+        assertThat(DOCUMENTS.read(mainnet, notices::add).getSpec().masternodes()).isNotEmpty();
     }
 
     private static String example() {

@@ -2,11 +2,19 @@ package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.operator.rollout.network.Masternode;
 import java.util.Optional;
 
 /** Applies the admission rule of the genesis, which permanently fixes the tiers that may join and leave. */
 public final class AdmissionPolicy {
     private AdmissionPolicy() {}
+
+    /** Explains why a masternode of the spec cannot join, by this rule or for a mistyped address; empty if it can. */
+    public static Optional<String> joinRefusal(TimeNetworkSpec spec, Masternode joiner) {
+        return refusal(spec.chain(), joiner.tier(), true)
+                .or(() -> SpecAddresses.refusal(spec, joiner));
+    }
 
     /** Explains why masternodes of a tier cannot join or leave, and what to do; empty if they can. */
     public static Optional<String> refusal(ChainSpec chain, Tier tier, boolean joins) {

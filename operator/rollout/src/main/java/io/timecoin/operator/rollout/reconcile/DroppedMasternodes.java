@@ -58,8 +58,7 @@ public final class DroppedMasternodes {
     public static List<Masternode> replacements(ReconcileInput input) {
         return input.roster().joining().stream()
                 .filter(one -> one.tier() != Tier.NONE)
-                .filter(one ->
-                        AdmissionPolicy.refusal(input.spec().chain(), one.tier(), true).isEmpty())
+                .filter(one -> AdmissionPolicy.joinRefusal(input.spec(), one).isEmpty())
                 .toList();
     }
 

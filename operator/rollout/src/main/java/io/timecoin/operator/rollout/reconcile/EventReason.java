@@ -58,6 +58,8 @@ public enum EventReason {
     ABSENT_VOTER_SEATED("AbsentVoterSeated", true),
     /** A masternode cannot be registered: there are no coins to lock. */
     COLLATERAL_MISSING("CollateralMissing", true),
+    /** The masternodes of a pool cannot be registered, because one of its addresses is mistyped. */
+    INVALID_ADDRESS("InvalidAddress", true),
     /** The platform refuses to create a masternode. */
     OBJECT_REFUSED("ObjectRefused", true),
     /** A large scale-down needs confirmation. */

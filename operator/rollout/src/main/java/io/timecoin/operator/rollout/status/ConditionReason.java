@@ -61,6 +61,8 @@ public enum ConditionReason {
     SCALING("Scaling"),
     /** A masternode cannot be registered: there are no coins to lock. */
     COLLATERAL_MISSING("CollateralMissing"),
+    /** The masternodes of a pool cannot be registered, because one of its addresses is mistyped. */
+    INVALID_ADDRESS("InvalidAddress"),
     /** A scale-down would remove more voters than the quorum can tolerate losing at once, and is not confirmed. */
     UNCONFIRMED("Unconfirmed"),
     /** A standby of the network needs the endorsement of other owners. */

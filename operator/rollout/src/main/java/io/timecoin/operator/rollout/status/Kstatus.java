@@ -32,6 +32,7 @@ public final class Kstatus {
                     ConditionReason.UNCONFIRMED,
                     ConditionReason.LEAVE_REFUSED,
                     ConditionReason.REVISION_MISSING,
+                    ConditionReason.INVALID_ADDRESS,
                     ConditionReason.COLLATERAL_MISSING);
 
     private Kstatus() {}

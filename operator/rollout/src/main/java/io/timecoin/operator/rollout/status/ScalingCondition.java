@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
 import io.timecoin.operator.rollout.reconcile.DeregistrationChecks;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.SpecAddresses;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,13 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
                 context.active().isPresent() && input.confirmationRequest().isPresent();
         if (scaling.isPresent() && !needsConfirmation) {
             return no(TYPE, scalingReason(scaling.get()), Phases.summary(scaling.get()));
+        }
+        Optional<String> mistyped =
+                input.roster().joining().stream()
+                        .flatMap(one -> SpecAddresses.refusal(input.spec(), one).stream())
+                        .findFirst();
+        if (mistyped.isPresent() && input.confirmationRequest().isEmpty()) {
+            return no(TYPE, ConditionReason.INVALID_ADDRESS, mistyped.get());
         }
         if (differences.isEmpty() && seating.isPresent()) {
             return no(TYPE, ConditionReason.SCALING, seating.get());

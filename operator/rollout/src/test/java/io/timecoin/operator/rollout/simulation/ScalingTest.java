@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
@@ -10,8 +11,11 @@ import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Masternodes join and leave when {@code replicas} changes. */
 class ScalingTest {
@@ -104,6 +108,46 @@ class ScalingTest {
         scenario.runUntil(PATIENCE, _ -> members(scenario) == 5);
 
         assertThat(scenario.operator.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rewardAddress", "collateralAddress"})
+    void aMistypedAddressBlocksOnlyItsPoolUntilThatIsAddedAgain(String field) {
+        String address = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
+        String mistyped = address.replace("8Dwm", "8Dwn");
+        Scenario scenario = Scenario.admitting(FOUR).comparingTemplates();
+
+        scenario.edit(addPool(field, mistyped)).run(Duration.ofSeconds(30));
+
+        assertThat(FailureTest.condition(scenario, "Stalled").getReason())
+                .isEqualTo("InvalidAddress");
+        assertThat(scenario.eventMessages(EventReason.INVALID_ADDRESS))
+                .singleElement()
+                .asString()
+                .startsWith("pool mine cannot be registered: " + field + ": " + mistyped)
+                .endsWith("remove the pool from the spec, and then add it with the right address");
+
+        scenario.scale(1, 2).runUntil(PATIENCE, _ -> members(scenario) == 5);
+        scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(changes(scenario)).noneMatch(change -> change.endsWith("mine-0"));
+        assertThat(FailureTest.condition(scenario, "Scaled").getReason())
+                .isEqualTo("InvalidAddress");
+
+        scenario.edit(spec -> spec.withArray("/masternodes").remove(0)).run(Duration.ofSeconds(30));
+        scenario.edit(addPool(field, address)).runUntil(PATIENCE, _ -> members(scenario) == 6);
+
+        assertThat(scenario.operator.violations()).isEmpty();
+    }
+
+    /** Adds it as the first pool, so that its masternode is the first to join. */
+    private static Consumer<ObjectNode> addPool(String field, String address) {
+        return spec ->
+                spec.withArray("/masternodes")
+                        .insertObject(0)
+                        .put("name", "mine")
+                        .put("tier", "Bronze")
+                        .put(field, address);
     }
 
     @Test
