@@ -3,6 +3,7 @@ package io.timecoin.crds.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.bundle.Cel;
 import dev.cel.common.CelValidationException;
+import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime.Program;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ record CelRule(Program program, String message, String fieldPath, boolean aboutC
             case BOOLEAN -> value.booleanValue();
             case NUMBER -> number(value);
             case STRING -> value.textValue();
-            case BINARY, MISSING, NULL, POJO ->
+            case NULL -> NullValue.NULL_VALUE;
+            case BINARY, MISSING, POJO ->
                     throw new IllegalStateException(
                             "a checked document holds " + value.getNodeType());
         };

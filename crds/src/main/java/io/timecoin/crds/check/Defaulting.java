@@ -25,6 +25,10 @@ final class Defaulting {
                     .properties()
                     .forEach(property -> fillField(object, property.getKey(), property.getValue()));
             JsonNode others = schema.path("additionalProperties");
+            // Where the schema admits any field, null means absent too.
+            if (others.isMissingNode()) {
+                object.removeIf(Defaulting::isEmpty);
+            }
             object.properties().stream()
                     .filter(field -> !schema.path("properties").has(field.getKey()))
                     .map(Map.Entry::getValue)
@@ -34,8 +38,13 @@ final class Defaulting {
         }
     }
 
+    /** Whether a value is null, or a YAML tag without a value. */
+    static boolean isEmpty(JsonNode value) {
+        return value.isNull() || value.isMissingNode();
+    }
+
     private static void fillField(ObjectNode object, String name, JsonNode schema) {
-        if (object.path(name).isNull() && !schema.path("nullable").asBoolean()) {
+        if (isEmpty(object.path(name)) && !schema.path("nullable").asBoolean()) {
             object.remove(name);
         }
         if (!object.has(name) && schema.has("default")) {

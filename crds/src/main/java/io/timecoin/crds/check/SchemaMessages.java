@@ -2,7 +2,11 @@ package io.timecoin.crds.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Turns schema violations into readable messages that say what is wrong and what is allowed. */
@@ -21,18 +25,14 @@ final class SchemaMessages {
     static String of(Error error, JsonNode schema) {
         JsonNode value = error.getInstanceNode();
         return switch (error.getKeyword()) {
-            case "additionalProperties" -> "unknown field; known here: " + knownFields(schema);
+            case "additionalProperties" -> unknownField(error.getProperty(), schema);
             case "required" -> "is required";
-            case "type" -> abbreviate(value) + " is not allowed: it must be " + kind(schema);
+            case "type" ->
+                    isMalformedEvenIfQuoted(value, schema)
+                            ? malformed(value, schema)
+                            : abbreviate(value) + " is not allowed: it must be " + kind(schema);
             case "enum" -> abbreviate(value) + " is not allowed: it must be " + allowed(schema);
-            case "pattern" ->
-                    abbreviate(value)
-                            + " is not allowed"
-                            + suggestWithoutSpaces(value, schema)
-                            + purpose(schema)
-                            + " (form "
-                            + schema.path("pattern").asText()
-                            + ")";
+            case "pattern" -> malformed(value, schema);
             case "format" -> abbreviate(value) + " is not a " + schema.path("format").asText();
             case "minimum", "maximum" ->
                     abbreviate(value) + " is not allowed: it must be " + range(schema);
@@ -53,18 +53,45 @@ final class SchemaMessages {
         };
     }
 
-    /** Suggests the valid form of a value such as {@code 10 Gi}, which Kubernetes rejects because of the space. */
-    private static String suggestWithoutSpaces(JsonNode value, JsonNode schema) {
-        String joined = value.asText().replace(" ", "");
-        return !joined.equals(value.asText()) && joined.matches(schema.path("pattern").asText())
-                ? " (write " + joined + ")"
-                : "";
+    private static String unknownField(String name, JsonNode schema) {
+        return FieldSpelling.nearest(name, fieldNames(schema))
+                .map(meant -> "unknown field; did you mean " + meant + "?")
+                .orElseGet(() -> "unknown field; known here: " + knownFields(schema));
+    }
+
+    private static boolean isMalformedEvenIfQuoted(JsonNode value, JsonNode schema) {
+        return value.isNumber()
+                && schema.path("type").asText().equals("string")
+                && schema.has("pattern")
+                && !value.asText().matches(schema.path("pattern").asText());
+    }
+
+    private static String malformed(JsonNode value, JsonNode schema) {
+        String pattern = schema.path("pattern").asText();
+        return abbreviate(value)
+                + " is not allowed"
+                + validForm(value.asText(), pattern)
+                        .map(valid -> " (write " + valid + ")" + purpose(schema))
+                        .orElseGet(() -> purpose(schema) + " (form " + pattern + ")");
+    }
+
+    /** Corrects a space, as in {@code 10 Gi}, and a number of seconds or percent without its unit. */
+    private static Optional<String> validForm(String written, String pattern) {
+        Stream<String> withUnit =
+                written.matches("[0-9.]+")
+                        ? Stream.of(written + "s", written + "%")
+                        : Stream.empty();
+        return Stream.concat(Stream.of(written.replace(" ", "")), withUnit)
+                .filter(corrected -> corrected.matches(pattern))
+                .findFirst();
     }
 
     private static String knownFields(JsonNode schema) {
-        return schema.path("properties").properties().stream()
-                .map(field -> field.getKey())
-                .collect(Collectors.joining(", "));
+        return String.join(", ", fieldNames(schema));
+    }
+
+    private static List<String> fieldNames(JsonNode schema) {
+        return schema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
     }
 
     private static String kind(JsonNode schema) {

@@ -52,6 +52,9 @@ public final class TimeNetworkChecker {
         JsonNode complete = Defaulting.apply(document, definition);
         List<Problem> problems = schemaCheck.check(complete);
         if (problems.isEmpty()) {
+            problems = EmptyItems.in(complete);
+        }
+        if (problems.isEmpty()) {
             problems = celCheck.check(complete, Defaulting.apply(old, definition));
         }
         return problems.isEmpty() ? convert(complete) : new CheckResult.Refused(problems);

@@ -19,8 +19,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +40,7 @@ public final class ManifestLoader {
     /**
      * Reads and validates the TimeNetwork in a file.
      *
-     * @param notices receives a notice about other objects in the file, which are ignored
+     * @param notices receives notices about what is ignored or respelt, such as other objects in the file
      * @throws CommandException listing every problem with its field path
      */
     public TimeNetwork read(Path file, Consumer<String> notices) {
@@ -53,6 +56,7 @@ public final class ManifestLoader {
                             + ": it must hold one "
                             + KIND);
         }
+        convertGenesisTimeToUtc(networks.getFirst(), notices);
         TimeNetwork network = accepted(file.toString(), checker.check(networks.getFirst()));
         List<String> mistyped = SpecAddresses.problems(network.getSpec());
         if (!mistyped.isEmpty()) {
@@ -70,6 +74,30 @@ public final class ManifestLoader {
                             + " only; kubectl apply -f applies all objects");
         }
         return network;
+    }
+
+    /** The CRD admits one spelling only, because it compares the text to keep the field immutable. */
+    private static void convertGenesisTimeToUtc(JsonNode network, Consumer<String> notices) {
+        if (network.at("/spec/chain") instanceof ObjectNode chain) {
+            String written = chain.path("genesisTime").asText();
+            inUtc(written)
+                    .filter(utc -> !utc.equals(written))
+                    .ifPresent(utc -> {
+                        chain.put("genesisTime", utc);
+                        notices.accept(
+                                "spec.chain.genesisTime is read as %s; kubectl accepts only that spelling"
+                                        .formatted(utc));
+                    });
+        }
+    }
+
+    /** Empty for a text that is no time, which the checker then reports. */
+    private static Optional<String> inUtc(String time) {
+        try {
+            return Optional.of(OffsetDateTime.parse(time).toInstant().toString());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     private static List<JsonNode> objects(Path file) {

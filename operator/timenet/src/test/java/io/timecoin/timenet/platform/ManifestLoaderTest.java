@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example manifest as saved by different editors, shells and web pages yields the same network or a clear error. */
 class ManifestLoaderTest {
@@ -142,6 +143,15 @@ class ManifestLoaderTest {
                         "Namespace money of "
                                 + file
                                 + " is ignored: timenet applies the TimeNetwork only; kubectl apply -f applies all objects");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"00:00:00+00:00", "01:00:00+01:00", "00:00:00.000Z"})
+    void aGenesisTimeMayHaveAnOffset(String time) throws IOException {
+        String utc = NETWORK.replace("admission: Free", "genesisTime: 2026-11-01T00:00:00Z");
+
+        assertThat(read(utc.replace("00:00:00Z", time))).isEqualTo(read(utc));
+        assertThat(notices).singleElement().asString().contains("as 2026-11-01T00:00:00Z");
     }
 
     @Test
