@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.PseudoTerminal;
 import io.timecoin.cli.Version;
+import io.timecoin.cli.WordWrap;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -163,7 +164,7 @@ final class ReaderShell implements AutoCloseable {
         assertThat(output.lines().filter(line -> line.split(" {2,}", -1).length > 3))
                 .as("rows of tables")
                 .allMatch(row -> row.length() <= COLUMNS, "fit the terminal");
-        return new CommandResult(Integer.parseInt(parts.group(2)), output.strip());
+        return new CommandResult(Integer.parseInt(parts.group(2)), WordWrap.unwrap(output).strip());
     }
 
     /** Kills all that still runs from this home, which is deleted next. */

@@ -35,6 +35,12 @@ record ConsolePrompter(Console console) implements Prompter {
         }
     }
 
+    /** The console is locked while it reads, but it is standard output. */
+    @Override
+    public void endLine() {
+        System.out.println();
+    }
+
     @Override
     public boolean isStandardInput() {
         return true;

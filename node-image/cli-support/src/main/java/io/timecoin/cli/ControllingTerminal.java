@@ -63,6 +63,15 @@ final class ControllingTerminal implements Prompter {
     }
 
     @Override
+    public void endLine() {
+        try (PrintStream out = output()) {
+            out.println();
+        } catch (IOException hungUp) {
+            // A terminal that is gone has no line to end.
+        }
+    }
+
+    @Override
     public boolean isStandardInput() throws IOException {
         Process test =
                 new ProcessBuilder("/bin/sh", "-c", "test -t 0")

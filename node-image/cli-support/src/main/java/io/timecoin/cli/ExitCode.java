@@ -2,7 +2,7 @@ package io.timecoin.cli;
 
 import io.timecoin.api.text.CheckedOutput;
 
-/** Lists the process exit codes, which {@code timenet --help} documents. */
+/** Lists the process exit codes, which {@code timenet --help-all} documents. */
 public enum ExitCode {
     OK(0),
     FAILED(1),

@@ -70,7 +70,9 @@ public final class InputParser {
     public static long amount(String text) {
         String bare = text.replaceAll("[\\s\\p{Z}]", " ").replace('\u2019', '\'').strip();
         String number = UNIT.matcher(bare).replaceFirst("").strip();
-        return CommandException.validate(() -> Amounts.units(normalize(number)));
+        // An address begins with TIME too, and the error must quote it as it was typed.
+        String amount = number.matches(".*\\p{L}.*") ? bare : number;
+        return CommandException.validate(() -> Amounts.units(normalize(amount)));
     }
 
     /** Normalizes a number to digits and a decimal point; returns other text unchanged. */

@@ -11,6 +11,9 @@ public interface Prompter {
     /** Shows the prompt and reads a line without echo; empty if the input has ended or cannot be read in secret. */
     Optional<char[]> readSecret(String prompt) throws IOException;
 
+    /** Moves to a new line after a prompt that was interrupted. Another thread may still wait at that prompt. */
+    void endLine();
+
     /** Whether standard input comes from a terminal too, and not from a file or a pipe. */
     boolean isStandardInput() throws IOException;
 }

@@ -1,9 +1,12 @@
 package io.timecoin.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Draws a full-screen view in the terminal. The previous content is restored on close, and on Ctrl-C. */
@@ -33,27 +36,51 @@ public final class Screen implements AutoCloseable {
         static final Size DEFAULT = new Size(24, 80);
 
         /** Parses the output of {@code stty size}; some terminals report no size. */
-        static Size parse(String text) {
+        static Optional<Size> parse(String text) {
             if (!text.strip().matches("[1-9][0-9]{0,4} [1-9][0-9]{0,4}")) {
-                return DEFAULT;
+                return Optional.empty();
             }
             String[] numbers = text.strip().split(" ", -1);
-            return new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
+            return Optional.of(
+                    new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
         }
     }
 
     /** Returns the current size of this process's terminal, which can be resized at any time. */
     public static Size size() {
-        try {
-            Process stty =
-                    new ProcessBuilder("stty", "size")
-                            .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-            return Size.parse(
-                    new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+        ProcessBuilder stty =
+                new ProcessBuilder("stty", "size")
+                        .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD);
+        return measure(stty, Process::getInputStream).orElse(Size.DEFAULT);
+    }
+
+    /** Returns the width of standard output (1) or standard error (2); empty unless it is a terminal that knows its size. */
+    static Optional<Integer> columnsOf(int descriptor) {
+        // The stream that is measured is inherited, so the answer comes through the other one.
+        ProcessBuilder stty =
+                new ProcessBuilder(
+                        "/bin/sh",
+                        "-c",
+                        "test -t %1$d && stty size <&%1$d >&%2$d 2>/dev/null"
+                                .formatted(descriptor, 3 - descriptor));
+        Optional<Size> size =
+                descriptor == 1
+                        ? measure(
+                                stty.redirectOutput(ProcessBuilder.Redirect.INHERIT),
+                                Process::getErrorStream)
+                        : measure(
+                                stty.redirectError(ProcessBuilder.Redirect.INHERIT),
+                                Process::getInputStream);
+        return size.map(Size::columns);
+    }
+
+    private static Optional<Size> measure(
+            ProcessBuilder stty, Function<Process, InputStream> answer) {
+        try (InputStream printed = answer.apply(stty.start())) {
+            return Size.parse(new String(printed.readAllBytes(), StandardCharsets.US_ASCII));
         } catch (IOException withoutStty) {
-            return Size.DEFAULT;
+            return Optional.empty();
         }
     }
 

@@ -38,6 +38,11 @@ record StreamPrompter(InputStream in, PrintStream out, Charset charset) implemen
     }
 
     @Override
+    public void endLine() {
+        out.println();
+    }
+
+    @Override
     public boolean isStandardInput() {
         return true;
     }

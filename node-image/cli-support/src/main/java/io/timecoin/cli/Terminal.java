@@ -7,8 +7,11 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 
 /**
@@ -20,6 +23,7 @@ import picocli.CommandLine;
  * @param in the user's input
  * @param capabilities the terminal's capabilities
  * @param prompter reaches the user, also if the streams are redirected; empty if there is no terminal
+ * @param guidance what the running command adds to its messages
  */
 public record Terminal(
         PrintStream out,
@@ -27,7 +31,13 @@ public record Terminal(
         boolean interactive,
         InputStream in,
         Capabilities capabilities,
-        Optional<Prompter> prompter) {
+        Optional<Prompter> prompter,
+        Guidance guidance) {
+    /** A shorter message fits any terminal, so its width, which takes a process to find, is not asked. */
+    private static final int SHORT_MESSAGE = 40;
+
+    private static final String HELP_ALL = "--help-all";
+
     /** The capabilities of a terminal. */
     public enum Capabilities {
         /** Not a terminal, or a dumb one. */
@@ -62,7 +72,8 @@ public record Terminal(
                 capabilities,
                 interactive
                         ? Optional.of(new StreamPrompter(in, err, StandardCharsets.UTF_8))
-                        : Optional.empty());
+                        : Optional.empty(),
+                new Guidance());
     }
 
     /** Creates a terminal that can redraw lines if it is interactive. */
@@ -87,17 +98,107 @@ public record Terminal(
                 watched,
                 System.in,
                 capabilities,
-                console.<Prompter>map(ConsolePrompter::new).or(ControllingTerminal::find));
+                console.<Prompter>map(ConsolePrompter::new).or(ControllingTerminal::find),
+                new Guidance());
+    }
+
+    /** Returns a terminal for the same command that prints everything to standard error, and redraws nothing. */
+    public Terminal onlyErr() {
+        return new Terminal(
+                err,
+                err,
+                false,
+                InputStream.nullInputStream(),
+                Capabilities.NONE,
+                Optional.empty(),
+                guidance);
+    }
+
+    /** Like {@link #execute(CommandLine, String...)}, with this page for {@code --help} and the parser's for {@code --help-all}. */
+    public int execute(CommandLine program, HelpPage page, List<String> arguments) {
+        if (arguments.equals(List.of(HELP_ALL))) {
+            return execute(program, "--help");
+        }
+        if (!List.of("", "-h", "--help").contains(String.join(" ", arguments))) {
+            return execute(program, arguments.toArray(String[]::new));
+        }
+        String name = program.getCommandName();
+        List<String> lines =
+                page.lines(name, program.getCommandSpec().usageMessage().description()[0]);
+        lines.forEach(arguments.isEmpty() ? err::println : out::println);
+        return checked(name, (arguments.isEmpty() ? ExitCode.BAD_INPUT : ExitCode.OK).number());
     }
 
     /** Runs a command line and returns its exit code, which is never 0 if its output could not be written. */
     public int execute(CommandLine program, String... arguments) {
-        PrintWriter help = new PrintWriter(out, true, out.charset());
-        int code = program.setOut(help).execute(arguments);
-        help.flush();
-        return out instanceof CheckedOutput checked
-                ? checked.exitCode(program.getCommandName(), code, err)
-                : code;
+        guidance.reset();
+        Thread hook = new Thread(() -> reportInterrupt(program.getCommandName()), "interrupt");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            PrintWriter help = new PrintWriter(out, true, out.charset());
+            int code = program.setOut(help).execute(arguments);
+            help.flush();
+            return checked(program.getCommandName(), code);
+        } finally {
+            remove(hook);
+        }
+    }
+
+    private int checked(String program, int code) {
+        return out instanceof CheckedOutput checked ? checked.exitCode(program, code, err) : code;
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            // The hook runs already, and the process ends with it.
+        }
+    }
+
+    private void reportInterrupt(String program) {
+        guidance.interrupt();
+        // The cursor is behind a prompt, a progress line or the echoed ^C.
+        if (guidance.isPrompting()) {
+            prompter.ifPresent(Prompter::endLine);
+        } else if (isErrShown()) {
+            err.println();
+        }
+        interruptNotice().ifPresent(notice -> printErr(program + ": interrupted: " + notice));
+        err.flush();
+    }
+
+    /**
+     * Sets what the command says if Ctrl-C or SIGTERM ends it from now on: what was done, what continues, and how to check.
+     * Call it before the step that makes the previous notice untrue. It does not return once that one is being printed.
+     */
+    public void onInterrupt(String notice) {
+        onInterrupt(() -> notice);
+    }
+
+    /** Like {@link #onInterrupt(String)}, for a notice that another thread computes at the interrupt. It must not block. */
+    public void onInterrupt(Supplier<String> notice) {
+        guidance.setNotice(notice);
+    }
+
+    /** Whether Ctrl-C or SIGTERM is ending the process. A progress line must then not be drawn over the notice. */
+    public boolean isInterrupted() {
+        return guidance.isInterrupted();
+    }
+
+    /** What the command would say if it were interrupted now. */
+    public Optional<String> interruptNotice() {
+        return guidance.notice().map(Supplier::get);
+    }
+
+    /** Passes the further messages of this command through a function, which adds options to their {@link PrintedCommand}s. */
+    public void completeHints(UnaryOperator<String> completion) {
+        guidance.setCompletion(completion);
+    }
+
+    /** Returns a message with its hints completed. {@link #printText} and {@link #printErr} do that themselves. */
+    public String withHints(String message) {
+        return guidance.completion().apply(message);
     }
 
     /** Whether a write to standard output has failed. A closed pipe does not count. */
@@ -124,14 +225,29 @@ public record Terminal(
         return interactive ? Screen.size().columns() : Table.UNLIMITED;
     }
 
-    /** Prints a line to standard output. */
+    /** Prints a line of data to standard output as it is. */
     public void print(String line) {
         out.println(line);
     }
 
-    /** Prints a line to standard error. */
-    public void printErr(String line) {
-        err.println(line);
+    /** Prints a message to standard output; on a terminal it is wrapped between words. */
+    public void printText(String message) {
+        out.println(fit(message, out, 1));
+    }
+
+    /** Prints a message to standard error; on a terminal it is wrapped between words. */
+    public void printErr(String message) {
+        err.println(fit(message, err, 2));
+    }
+
+    private String fit(String message, PrintStream stream, int descriptor) {
+        String text = withHints(message);
+        if (text.length() <= SHORT_MESSAGE
+                || prompter.isEmpty()
+                || !(stream instanceof CheckedOutput)) {
+            return text;
+        }
+        return Screen.columnsOf(descriptor).map(width -> WordWrap.wrap(text, width)).orElse(text);
     }
 
     /** Whether the standard error of this process is a terminal, wherever the other streams go. */
@@ -161,12 +277,25 @@ public record Terminal(
         if (prompter.isEmpty()) {
             return false;
         }
-        String answer = prompter.get().readLine(question + " [y/N] ").orElse("").strip();
-        return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+        guidance.setPrompting(true);
+        try {
+            String answer = prompter.get().readLine(question + " [y/N] ").orElse("").strip();
+            return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+        } finally {
+            guidance.setPrompting(false);
+        }
     }
 
     /** Prompts for a line that is not echoed; empty without a terminal, or if its input has ended. */
     public Optional<char[]> readSecret(String prompt) throws IOException {
-        return prompter.isPresent() ? prompter.get().readSecret(prompt) : Optional.empty();
+        if (prompter.isEmpty()) {
+            return Optional.empty();
+        }
+        guidance.setPrompting(true);
+        try {
+            return prompter.get().readSecret(prompt);
+        } finally {
+            guidance.setPrompting(false);
+        }
     }
 }

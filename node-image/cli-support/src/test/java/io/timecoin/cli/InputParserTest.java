@@ -3,6 +3,7 @@ package io.timecoin.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,11 @@ class InputParserTest {
             })
     void addressIsReadWithoutWhatCameAlongWithIt(String text) {
         assertThat(InputParser.address(text)).hasToString(ADDRESS);
+    }
+
+    @Test
+    void anAddressInPlaceOfAnAmountIsQuotedWhole() {
+        assertThatThrownBy(() -> InputParser.amount(ADDRESS)).hasMessageContaining(ADDRESS);
     }
 
     @ParameterizedTest
@@ -50,7 +56,7 @@ class InputParserTest {
     @CsvSource(
             delimiter = '|',
             value = {"1,500|1500|1.500", "12,345|12345|12.345", "1,000 TIME|1000|1.000"})
-    void amountThatCouldBeTwoIsAskedBack(String text, String one, String other) {
+    void anAmbiguousAmountIsRefusedWithBothReadings(String text, String one, String other) {
         assertThatThrownBy(() -> InputParser.amount(text))
                 .isInstanceOfSatisfying(
                         CommandException.class,

@@ -94,7 +94,7 @@ public final class PseudoTerminal implements AutoCloseable {
                         .formatted(
                                 System.getProperty("java.home"),
                                 System.getProperty("java.class.path"),
-                                program.getName()));
+                                "'" + program.getName() + "'"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 

@@ -32,7 +32,8 @@ class ScreenTest {
     @ParameterizedTest
     @CsvSource({"50 132, 50, 132", "0 0, 24, 80", "'', 24, 80", "stty: no terminal, 24, 80"})
     void aSizeThatTheTerminalDoesNotKnowIsTheUsualOne(String told, int rows, int columns) {
-        assertThat(Screen.Size.parse(told + "\n")).isEqualTo(new Screen.Size(rows, columns));
+        assertThat(Screen.Size.parse(told + "\n").orElse(Screen.Size.DEFAULT))
+                .isEqualTo(new Screen.Size(rows, columns));
     }
 
     @ParameterizedTest
