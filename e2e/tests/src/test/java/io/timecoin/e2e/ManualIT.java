@@ -197,10 +197,11 @@ class ManualIT {
     @Test
     @Order(4)
     void theReadmeUpgradesSixMasternodes() throws IOException {
-        shell.succeed(
-                "./timenet down --data -n testnet && ./timenet up manifests/networks/mixed-tiers.yaml");
+        shell.succeed("./timenet down --data -n testnet");
 
-        new Tour(shell, "README.md").followThrough("./timenet upgrade");
+        new Tour(shell, "README.md").followThrough("./timenet down");
+
+        assertThat(shell.succeed("./timenet ls")).doesNotContain("mixed-tiers");
     }
 
     private void awaitMasternode(String name, boolean isListed) {
