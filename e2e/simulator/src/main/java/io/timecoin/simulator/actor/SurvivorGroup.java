@@ -20,7 +20,19 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Runs the steps of {@code timenet recover} on the masternodes that survive a loss of quorum. */
+/**
+ * Plays the part of {@code timenet recover} in a simulation, for the voters that survive the loss of a quorum
+ * (recovery.md, Steps):
+ *
+ * <ol>
+ *   <li>{@link #declare}: each survivor stops voting, and signs a statement of its newest blocks and its locks.
+ *       Together the statements form the recovery record.
+ *   <li>{@link #sign}: each survivor signs the blocks that follow from that record.
+ *   <li>{@link #complete}: a survivor gets all signatures, commits those blocks, and votes again.
+ * </ol>
+ *
+ * <p>{@link #recover()} runs all three. Scenarios call them one by one to inject faults in between.
+ */
 public final class SurvivorGroup {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -13,8 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Resends the prevotes for this node's valid block, in place of the paper's gossip (consensus.md, Lost messages). A faulty
- * voter can show a quorum to one node alone, whose lock would then fail every round until that node leads.
+ * Resends the quorum of prevotes that this node has seen for a block, which Tendermint calls its valid block. The
+ * Tendermint paper assumes that gossip does this (consensus.md, Lost messages).
+ *
+ * <p>A faulty voter can send its prevote to one node only, so that only this node sees a quorum and locks the block.
+ * Without the resend, that node would refuse every other proposal, and rounds could fail until it is the leader.
  */
 final class PrevoteGossip {
     private final HeightContext context;
@@ -62,7 +65,7 @@ final class PrevoteGossip {
         if (leader.equals(self) || locked.contains(leader) || !isTurnOf(self, locked)) {
             return List.of();
         }
-        // With this node's own vote, which is resent for two rounds only.
+        // Include this node's own prevote, because the ordinary resend covers only two rounds.
         return valid.proof().stream()
                 .<ConsensusEffect>map(vote -> new ConsensusEffect.Send(leader, vote))
                 .toList();

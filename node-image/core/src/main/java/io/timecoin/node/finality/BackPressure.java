@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tracks how long the mempool has been rejecting new payments as BUSY, and holding back approvals. */
+/**
+ * Tracks for how long the mempool has been so full that the node answers BUSY and pauses its approvals. The status
+ * reports a long overload, and payments do not expire while they wait for it to end.
+ */
 final class BackPressure {
     /** At peak load the mempool is busy before every block, so only a longer period counts as an outage. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);

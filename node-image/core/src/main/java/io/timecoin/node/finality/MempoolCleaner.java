@@ -18,10 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Removes a committed block's transactions and their rivals from the mempool.
+ * Removes a committed block's transactions from the mempool, with the transactions that conflict with them.
  *
- * <p>If the whole block is certified in the mempool, it is removed in slices. That is safe: such transactions have no
- * rivals there, keep new ones out, and their outputs were spendable already.
+ * <p>Removing a large block at once would delay new payments. So if every transaction of the block is certified in the
+ * mempool, they are removed a few at a time. That is safe: nothing in the mempool conflicts with them, they keep new
+ * conflicting transactions out, and their outputs were already spendable.
  */
 final class MempoolCleaner {
     /** The time between two slices. Nothing waits for them, and payments need the CPU most right after a commit. */

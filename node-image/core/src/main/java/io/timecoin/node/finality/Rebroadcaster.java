@@ -61,7 +61,10 @@ final class Rebroadcaster {
      */
     private static final int MAX_CERTIFICATES_PER_ROUND = 16;
 
-    /** A block has passed a payment over if its slot is this long after the certificate: a leader leaves out the newest ones. */
+    /**
+     * A payment is overdue if a block omits it although it was certified this long before the slot. Leaders always omit
+     * the very newest ones.
+     */
     private static final Duration DUE_AFTER = Duration.ofSeconds(2);
 
     /** Certificates of overdue payments that all voters together send per round, or one each in a larger set. */
@@ -129,7 +132,10 @@ final class Rebroadcaster {
         return approved;
     }
 
-    /** Notes what a committed block has passed over. Call it while the mempool still has its payments. */
+    /**
+     * Records which payments a committed block should have included. Call it while the block's payments are still in
+     * the mempool.
+     */
     void committed(Block block) {
         slot = Instant.ofEpochSecond(block.header().timestamp());
         long bytes = 0;
@@ -167,7 +173,10 @@ final class Rebroadcaster {
                 .forEach(this::broadcastCertificate);
     }
 
-    /** Every node may hold the same ones, so each is sent once per block, and the voters share a limit. */
+    /**
+     * Returns the overdue payments to send now. All nodes may have the same ones, so each is sent once per block, and
+     * the voters share one limit.
+     */
     private Stream<PendingTransaction> overdue() {
         return mempool.certified().stream()
                 .takeWhile(this::isOverdue)

@@ -12,7 +12,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects the locked payments that return to the mempool at a start. The others stay on disk, where they are enforced and reported. */
+/**
+ * Selects the stored payments that return to the mempool at startup: the final ones, and those that were locked
+ * recently. The others will probably never become final. They stay on disk, where their locks still block conflicting
+ * transactions, and lock reports still list them.
+ */
 record StoredPayments(
         FinalityChain chain,
         BufferedStore store,
@@ -37,7 +41,10 @@ record StoredPayments(
         return TopologicalSort.sort(live.isComplete ? live.taken : finalFirst(live));
     }
 
-    /** Reads the store again, which an ordinary start avoids: looking up every certificate takes long. */
+    /**
+     * Selects again, final payments first, because not all payments fit. An ordinary start avoids this, since looking
+     * up every certificate is slow.
+     */
     private List<Transaction> finalFirst(Selection overflowed) {
         overflowed.taken.clear();
         Selection ordered = new Selection();
@@ -53,7 +60,10 @@ record StoredPayments(
                 || store.awaitsReapproval(transaction);
     }
 
-    /** Whether it holds its locks and had not expired at the head block. The clock would also count an outage. */
+    /**
+     * Whether the transaction holds its locks and had not expired at the time of the head block. Measuring by the clock
+     * would expire payments merely because the node was down.
+     */
     private boolean isRecent(Transaction transaction) {
         Instant expiredBefore =
                 chain.nextSlot().minus(chain.blockInterval()).minus(Rebroadcaster.EXPIRES_AFTER);

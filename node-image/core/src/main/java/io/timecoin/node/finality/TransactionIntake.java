@@ -139,7 +139,10 @@ final class TransactionIntake {
         return new SubmissionOutcome.Accepted(txid, pending.isFinal());
     }
 
-    /** Makes a mempool transaction final if the store has got its certificate of an ended set since it was admitted. The replay of a confirmed payment must still expire. */
+    /**
+     * Makes a mempool transaction final if a certificate from an earlier voter set has been stored since it was
+     * admitted. It skips orphans and confirmed transactions, because a replay of an old payment must be able to expire.
+     */
     void applyEarlierCertificate(Hash txid) {
         mempool.find(txid)
                 .filter(pending ->
@@ -205,14 +208,17 @@ final class TransactionIntake {
         return evicts;
     }
 
-    /** Drops the rivals of a transaction that a quorum has, or may have, approved. */
+    /** Drops the transactions that conflict with one that a quorum has approved, or may have. */
     void dropConflicts(Transaction transaction, Hash txid) {
         mempool.conflicts(txid, transaction.spends()).stream()
                 .filter(rival -> !rival.isFinal())
                 .forEach(rival -> certifier.drop(rival, "a quorum has approved " + txid));
     }
 
-    /** Only a recovery that accepts data loss lets the current set approve the rival of what an earlier one made final. */
+    /**
+     * Drops the conflicting transactions that only an earlier voter set made final. The current set can overrule one
+     * only after a recovery that accepted data loss.
+     */
     private void dropOverruled(Transaction transaction, Hash txid) {
         mempool.conflicts(txid, transaction.spends()).stream()
                 .filter(rival -> !rival.isCertified())

@@ -1,6 +1,21 @@
 /**
- * Instant finality of transactions. {@link io.timecoin.node.finality.Finality} is the state machine that turns events
- * into effects; the subpackages hold its parts.
+ * Makes payments final before they are in a block (finality.md). {@link io.timecoin.node.finality.Finality} is the
+ * state machine that turns events into effects, and the subpackages hold its parts. The code uses these terms:
+ *
+ * <ul>
+ *   <li>A voter <em>approves</em> a payment by signing it. Before that it <em>locks</em> the inputs, which is a stored
+ *       promise to approve no other spend of them.
+ *   <li>The approvals of a quorum are a <em>certificate</em>. A payment is <em>final</em> once any voter set has
+ *       certified it. It is <em>certified</em> only if the current set has, which a block requires.
+ *   <li>A <em>set</em> is one numbered version of the list of voters. When it changes, the new voters <em>take
+ *       over</em> the locks of the old ones, and have then <em>adopted</em> the new set.
+ *   <li>A <em>rival</em> is a conflicting transaction: one that spends an input of another. If rivals split the voters,
+ *       none becomes final, and their locks stay forever as <em>dead locks</em>.
+ *   <li>A transaction is <em>decided</em> once a block contains it or spends one of its inputs.
+ *   <li>A <em>repair</em> replaces a node's blocks and keeps its locks. A <em>rewind</em> continues the whole chain
+ *       from a backup, on a new <em>branch</em>.
+ *   <li>Large jobs run in <em>slices</em>, so that the event loop can handle other events in between.
+ * </ul>
  */
 @NullMarked
 package io.timecoin.node.finality;

@@ -27,7 +27,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Drives a connection's handshake, from the open socket to an authenticated peer. Its state is the {@link Phase}:
+ * Drives a connection's handshake, from the open socket to an authenticated peer (protocol.md, Handshake). The dialer is
+ * the side that opened the connection, and the acceptor is the other. They exchange nonces, and each signs both to prove
+ * that it holds its key. {@link HandshakeRules} builds and checks the messages; this class moves through the
+ * {@link Phase}s:
  *
  * <pre>
  * Role      Phase               Receives            Sends            Next phase
@@ -45,10 +48,15 @@ import java.util.Optional;
  * <p>"Encrypt" takes the {@link LinkState} from {@code Plain} through {@code Securing} to {@code Encrypted}. Any other
  * message, a failed check or the timeout closes the connection. {@link ReadyPeers} takes over at {@code READY}.
  *
- * <p>(*) From a reference node. Where one is expected, a dialer also ignores early messages, and is ready at the timeout.
+ * <p>(*) An unsigned message from a reference node, which runs {@code timed} 0.1.0 and has no identity. Such a node may
+ * send other messages before its Ack, or no Ack at all. So if the dialled address may be a reference node, the dialer
+ * ignores early messages, and treats the connection as ready at the timeout.
  */
 final class HandshakeDriver {
-    /** Maximum restarts of the timeout while other handshakes are slow too; the reply is probably queued. */
+    /**
+     * How often the timeout is extended while other handshakes are slow too. The reply is then probably just waiting in
+     * a queue.
+     */
     private static final int MAX_EXTENSIONS = 3;
 
     private final PeerSettings settings;
@@ -202,7 +210,7 @@ final class HandshakeDriver {
                             .flatMap(own -> sessions.dialledWith(own.nonce()))
                             .ifPresent(own -> fail(own, refused, now));
                 }
-                // A dialer that is banned or over a limit learns nothing.
+                // A dialer that is banned or over a limit is not told the reason.
                 Refusals.explain(handshake, refused)
                         .filter(_ ->
                                 inbound.checkAfterHandshake(session, sessions.all(), now).isEmpty())
@@ -212,7 +220,10 @@ final class HandshakeDriver {
         }
     }
 
-    /** Reports the peer's reason; the dial fails like any other, whatever it says. */
+    /**
+     * Reports why the peer refused the handshake. The reason is not signed, so the dial fails like any other, whatever
+     * it says.
+     */
     private void onRefusal(Session session, PeerReport.RefusedByPeer refusal, Instant now) {
         out.add(refusal);
         fail(
@@ -331,7 +342,10 @@ final class HandshakeDriver {
         }
     }
 
-    /** Anyone can dial in under any identity, or announce an address. */
+    /**
+     * Whether the peer is unknown, which is any peer except one that this node dialled with a configured node ID.
+     * Anyone can dial in or announce an address, so such a failure says nothing about the health of the network.
+     */
     private boolean isStranger(Session session) {
         return !session.isOutbound() || targets.expected(session.remote).isEmpty();
     }

@@ -7,10 +7,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A rewind that a node's owner has declared, and whose rewind block the chain lacks (recovery.md, Rewinds).
+ * Marks a store that was restored with {@code --rewind}, until the chain has the rewind block that begins the new
+ * branch (recovery.md, Rewinds).
  *
- * @param head the height of the store's head. An older release ignores the declaration, which lapses if that release adds a block
- * @param since when the node first started after the declaration; empty until then
+ * @param head the height of the store's head at the restore. An older release ignores this mark, so the mark is void
+ *     once such a release has added a block
+ * @param since when the node first started after the restore; empty until then
  */
 public record PendingRewind(long head, Optional<Instant> since) {
     /** Returns the declaration for a store that has just been restored. */

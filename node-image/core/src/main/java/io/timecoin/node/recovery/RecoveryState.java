@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The persistent recovery state of a node. Like its votes and locks, it survives a reset of the blocks.
+ * What a node stores about recoveries. Like its votes and locks, this is kept when a repair replaces the node's blocks,
+ * because the node must not forget what it has signed.
  *
  * @param statement its newest statement; while there is one, the node neither votes nor approves
  * @param signed the record that it signed last, until that recovery is complete

@@ -21,8 +21,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tracks one node's role in recoveries (recovery.md): the records that it accepts and, as a survivor, its
- * statement and signed record. Every state change is persisted before the response that depends on it.
+ * Tracks one node's part in recoveries, in which the surviving voters continue a chain that has lost its quorum
+ * (recovery.md, Steps).
+ *
+ * <p>A survivor first {@linkplain #declare declares}: it stops voting, and signs a statement of its newest blocks and
+ * its locks. The statements of all survivors form a record, whose blocks it then {@linkplain #sign signs}. It votes
+ * again once those blocks are {@linkplain #committed committed}. Any other node follows a recovery only if its owner
+ * has {@linkplain #configure configured} the recovery's ID.
+ *
+ * <p>Every change of state is stored before the answer that depends on it is sent.
  */
 public final class RecoveryTracker {
     private final Genesis genesis;

@@ -7,7 +7,8 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.List;
 
 /**
- * The voters on whose word a node knows that a rewind has dropped its branch (recovery.md, Rewinds).
+ * The voters that have told this node that the chain was rewound, and that its own blocks are on the dropped branch
+ * (recovery.md, Rewinds). They are stored, so that the node still distrusts its old certificates after a restart.
  *
  * @param voters empty unless they are enough to include an honest one
  */

@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 
 /** Tracks the open peer connections and enforces shared limits. Confined to the I/O thread unless noted. */
 final class OpenConnections {
-    /** Small payments of all peers that may be queued at weight 1: 70 ms of work, by which a vote may be delayed. */
+    /**
+     * Maximum number of small payments from peers in the queue of the event loop, with one permit each. A full queue
+     * delays a vote by about 70 ms.
+     */
     static final int SMALL_PAYMENT_PERMITS = 768;
 
     private final Semaphore lightPlaces = new Semaphore(SMALL_PAYMENT_PERMITS);

@@ -189,7 +189,10 @@ public record Membership(
         return seating.newSet();
     }
 
-    /** Returns the {@code earlier} list of the next set. */
+    /**
+     * Returns the voter sets that are remembered after the next change: the earlier ones and the current one, up to
+     * {@link #KEPT}.
+     */
     List<MemberSet> retainedSets() {
         List<MemberSet> sets = new ArrayList<>(earlier);
         sets.add(set);

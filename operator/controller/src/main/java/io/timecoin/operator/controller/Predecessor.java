@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  */
 record Predecessor(TimeNetwork network, List<StatefulSet> sets, List<Pod> pods) {
 
-    /** Returns an object that has yet to go. Empty once the network has a StatefulSet, whose Pod may be an adopted one. */
+    /**
+     * Returns an object left by an earlier network of the same name. Empty once the new network has a StatefulSet of
+     * its own, because an old Pod may then be one that this StatefulSet has adopted.
+     */
     Optional<HasMetadata> remainder() {
         if (!sets.stream().allMatch(this::isOfEarlierNetwork)) {
             return Optional.empty();
@@ -34,7 +37,10 @@ record Predecessor(TimeNetwork network, List<StatefulSet> sets, List<Pod> pods) 
                                 && !owner.getUid().equals(network.getMetadata().getUid()));
     }
 
-    /** A Pod without an owner is not collected: the network's StatefulSet adopts it. */
+    /**
+     * Whether the Pod belongs to the earlier network and will be deleted. A Pod without an owner will not: the new
+     * network's StatefulSet adopts it.
+     */
     private boolean isGoing(Pod pod) {
         return created(pod).isBefore(created(network))
                 && (pod.isMarkedForDeletion() || !pod.getMetadata().getOwnerReferences().isEmpty());

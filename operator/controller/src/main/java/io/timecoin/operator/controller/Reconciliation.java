@@ -47,12 +47,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs one reconcile of one network: prepare, observe, decide, store, act. It acts only if the status with the
- * decision was stored without a conflict.
+ * Runs one reconcile of one network, in five steps:
+ *
+ * <ol>
+ *   <li>Prepare: create the keys, the genesis and the other objects that masternodes need.
+ *   <li>Observe: read the Pods and StatefulSets, and poll each masternode's status.
+ *   <li>Decide: {@link Rollout#decide} computes the next status and a list of actions, without any I/O.
+ *   <li>Store: write that status. After a conflict, the reconcile starts again and performs none of the actions.
+ *   <li>Act: perform the actions, such as giving a masternode its new revision.
+ * </ol>
  *
  * <p>If a step fails, the masternodes are still observed, so status and metrics never show stale health.
  *
- * <p>No essential state is held in memory and no step waits, so the next reconcile resumes after a crash at any point.
+ * <p>The status is stored before the actions, no essential state is held in memory, and no step waits. So if the
+ * operator crashes at any point, the next reconcile continues from there.
  */
 final class Reconciliation {
     private final TimeNetwork network;
@@ -192,7 +200,7 @@ final class Reconciliation {
         }
     }
 
-    /** Observes the masternodes and their workloads, and runs the checks that the stored status waits for. */
+    /** Observes the masternodes and their workloads, and runs the preflight Jobs if the rollout is waiting for them. */
     private Observation observe(NetworkMembers members) {
         Map<String, PreflightResult> checked = preflight.run(status.stored());
         Workloads workloads =
@@ -231,7 +239,10 @@ final class Reconciliation {
         return decision.withStatus(publisher.withConditions(next, auxiliary, now));
     }
 
-    /** Returns false on a conflict, which voids the decision. */
+    /**
+     * Stores the status of the decision. Returns false if the TimeNetwork has changed meanwhile; the actions must then
+     * not be performed.
+     */
     private boolean store(Decision decision, List<ConditionResult> auxiliary)
             throws IncidentException {
         TimeNetworkStatus previous = status.stored();
@@ -243,7 +254,10 @@ final class Reconciliation {
         return true;
     }
 
-    /** Executes the actions, and reverts drift unless they have left the cached workloads out of date. */
+    /**
+     * Executes the actions, and then reverts manual changes to the StatefulSets. It skips the latter if an action has
+     * changed a workload, because the cache does not show that change yet.
+     */
     private void act(Decision decision, NetworkMembers members) throws IncidentException {
         StatefulSetManager sets = statefulSets(members);
         ActionExecutor executor =

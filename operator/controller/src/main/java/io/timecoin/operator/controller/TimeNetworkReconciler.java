@@ -25,8 +25,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reconciles TimeNetworks. A reconcile that throws is reported, and retried indefinitely with exponential backoff of up
- * to 30 seconds, to outlast an API server outage.
+ * The operator's entry point. The Java Operator SDK calls it when a TimeNetwork or one of its objects changes, and
+ * again after the delay that it returns. The work itself is in {@link Reconciliation}.
+ *
+ * <p>If a reconcile throws, the error is shown in the network's status, and the reconcile is retried with exponential
+ * backoff of up to 30 seconds. There is no limit on retries, because an outage of the API server can last any time.
  *
  * <p>No finalizer is needed: owner references delete everything that must go with a network.
  */
@@ -64,7 +67,10 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
         }
     }
 
-    /** Without a spec nothing can be observed: the status keeps its last measurements. */
+    /**
+     * Reports a spec that cannot be parsed. The masternodes cannot be observed without it, so the status keeps its last
+     * measurements.
+     */
     private static Duration reportWithoutSpec(NetworkReading reading, StatusPublisher publisher) {
         Incident incident =
                 new Incident(ConditionReason.SPEC_UNREADABLE, reading.problem().orElseThrow());

@@ -45,7 +45,10 @@ final class RemovalPrecedence {
                                 || stored.step() == ScalingStep.REMOVING));
     }
 
-    /** Describes the removal that the rollout in progress has to outlast; empty if there is none, and in a rollback. */
+    /**
+     * Returns the removal of voters that must finish before the rollout continues. Empty if there is none, in a
+     * rollback, and on a halted chain.
+     */
     static Optional<Obstacle> awaited(ReconcileContext context) {
         List<String> voters = droppedVoters(context);
         boolean isUrgent =

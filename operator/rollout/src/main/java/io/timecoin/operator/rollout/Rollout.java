@@ -107,7 +107,10 @@ public final class Rollout {
                                 : RestartRequests.duringRollout(next));
     }
 
-    /** An abort is carried through if the spec asks for its result, or for a change that is paused. */
+    /**
+     * Whether an edit of the spec replaces the current rollout. An abort that is under way is finished first if the
+     * spec names the stable revision, or is paused.
+     */
     private static boolean isSuperseded(ReconcileContext context) {
         String desired = context.input().desired().id();
         boolean finishesAbort =

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Assembles the masternode container image. */
+/**
+ * Describes the masternode's container image: its layers, ports, data directory and arguments. The project has no
+ * Dockerfile. Jib builds the image from this description, and needs no Docker daemon (decision 8).
+ */
 final class NodeImage {
     private static final Path LIBRARIES = ContainerImage.FOLDER.resolve("lib");
     private static final Path NATIVES = ContainerImage.FOLDER.resolve("native");
@@ -30,8 +33,9 @@ final class NodeImage {
     private NodeImage() {}
 
     /**
-     * Converts a local node image. The layers are read from the originals of its files: Jib caches layers by source path, and would
-     * compress each tag's copies again.
+     * Describes the container image that corresponds to an image of a local network. The layers use the original files,
+     * not that image's copies of them: Jib caches layers by source path, and would otherwise compress the same files
+     * again for each tag.
      *
      * @param source what the image was built from
      * @param cache the original of its AOT cache, if it has one

@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Calls the owner's responding nodes. Recovery calls are idempotent, so temporary failures are retried. */
+/**
+ * Calls the nodes of the owner who runs the recovery, as far as they respond. Recovery calls are idempotent, so
+ * temporary failures are retried.
+ */
 final class OwnNodes implements AutoCloseable {
 
     /** How long a node may be busy, restarting or fetching the last blocks. */

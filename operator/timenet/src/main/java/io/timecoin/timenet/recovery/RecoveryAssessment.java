@@ -10,9 +10,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Summarizes what a recovery keeps and risks, so that the owner can decide on it.
+ * Tells the owner what {@code timenet recover} would keep and what it would put at risk, before they confirm it.
  *
- * @param plan empty while a survivor's statement is missing; only the current voters can then be counted
+ * <p>In a recovery, each surviving voter signs a <em>statement</em> of its newest blocks and its locked payments, and
+ * all statements together form the <em>record</em> from which the chain continues (recovery.md, Steps). Nothing is at
+ * risk if enough voters survive in each recent <em>set</em>, which is one version of the chain's list of voters.
+ *
+ * @param plan what the statements lead to; empty while a survivor's statement is missing, so that only the current
+ *     voters can be counted
  */
 record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan> plan) {
 
@@ -23,7 +28,7 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
         return voters.all().stream().filter(voter -> !lost.contains(voter)).toList();
     }
 
-    /** Returns the survivors that do not answer here. */
+    /** Returns the survivors that this command cannot call, usually because they belong to other owners. */
     List<Voter> elsewhere() {
         return survivors().stream().filter(voter -> !voter.isHere()).toList();
     }

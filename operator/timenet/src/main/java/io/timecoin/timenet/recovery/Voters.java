@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The voters of a chain, from the status of the owner's nodes, which nodes of every release report.
+ * The voters of a chain, and which of them can be reached. They are read from the {@code /status} of the owner's nodes,
+ * because every release serves that, even one that cannot take part in a recovery.
  *
  * @param head the status with the highest block
  */

@@ -20,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Building the same code under another tag reuses the layers that Jib has cached. */
 class NodeImageTest {
     @Test
     void allTagsOfABuildHaveTheSameLayerSourcesAndSoShareCachedLayers(@TempDir Path folder)

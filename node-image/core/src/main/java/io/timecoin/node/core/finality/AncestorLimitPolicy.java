@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides whether payments may have more than 25 ancestors in the mempool (finality.md). Release 1.0.0 refuses
- * such a payment even if it is final, so none may exist while a masternode runs that release or can be rolled back to it.
+ * Decides whether a payment may have more than 25 ancestors in the mempool (finality.md, Chains of payments). Release
+ * 1.0.0 rejects such a payment even if it is final, and could not vote for its block. So the limit applies as long as
+ * any masternode runs that release or can be rolled back to it.
  */
 final class AncestorLimitPolicy {
     private final PublicKey own;

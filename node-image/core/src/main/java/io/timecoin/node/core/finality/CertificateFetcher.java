@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Fetches finality certificates in pages, so that responses do not overwhelm the node. Each voter has at most one open
- * request, no transaction is requested from two voters at once, and a voter that let a request for it
- * time out is asked again only after all others.
+ * Fetches the finality certificates that this node needs to vote for a block. It asks for them in pages, so that the
+ * responses do not overwhelm the node. Each voter has at most one open request, and no transaction is requested from
+ * two voters at once. If a request times out, the other voters are asked before that one is asked again.
  */
 final class CertificateFetcher {
     /** Transactions per request: with their certificates, about 300 KB as JSON. */
@@ -63,8 +63,9 @@ final class CertificateFetcher {
     }
 
     /**
-     * Handles a voter's response. If it was useful, the voter may be asked for the rest at once: a response has a size limit.
-     * A faulty voter can so hold one page for a timeout per certificate.
+     * Handles a voter's response. A response has a size limit, so if it brought any requested certificate, the voter
+     * may be asked for the rest at once. A faulty voter can exploit that to delay one page, by at most one timeout for
+     * each certificate.
      */
     void answered(PublicKey by) {
         OpenRequest request = open.get(by);

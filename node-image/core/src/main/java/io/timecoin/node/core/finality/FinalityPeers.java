@@ -60,7 +60,10 @@ public final class FinalityPeers {
         NodeAction.Send.toAll(to, broadcast).ifPresent(step::add);
     }
 
-    /** Sends approvals to all peers. A probe alone skips those that have it: each new connection causes one. */
+    /**
+     * Sends approvals to all peers. A batch with only the probe skips the peers that already have it, because every new
+     * connection triggers a probe.
+     */
     void broadcast(ApprovalBatch batch) {
         List<ConnectionId> to = table.ready(peer -> peer.hasCapability(Capability.FINALITY));
         if (batch.txids().equals(List.of(ApprovalProbe.TXID))) {

@@ -18,8 +18,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Limits the locks of payments whose coins are worth less than the fee for their size. A payment that never becomes final stays on disk and
- * pays nothing, so the coins that it freezes are its only price. Sweeps of tiny coins share a fixed allowance instead.
+ * Limits how much dust this node locks. A payment is dust if its coins are worth less than the ordinary fee for its
+ * size.
+ *
+ * <p>A payment that never becomes final pays no fee, but its locks stay on disk forever. The attacker loses only the
+ * frozen coins, and with dust that is almost nothing. Honest sweeps of tiny coins are dust too, so dust is not refused
+ * outright: all of it shares a fixed number of bytes until it becomes final.
  */
 public final class DustAllowance {
     /** Serialized bytes that are locked and not final: a few of the largest sweeps. */

@@ -14,11 +14,16 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Puts blocks before new payments. Votes queue behind payments, so slow payments while a block is late mean overload. Either alone does not:
- * a chain that is halted or catching up still finalizes payments quickly, and a payment with a rival never becomes final.
+ * Stops accepting new payments when they delay a block (finality.md, Blocks come first). Consensus votes wait in the
+ * same queues as payments.
  *
- * <p>Overload pauses new payments until the block comes or the queues have drained. If the block is twice as late, it also closes a congestion
- * window on the payments in flight in the whole network, so that the next burst is smaller.
+ * <p>The node counts as overloaded only if payments are slow and a block is late at the same time. A late block alone
+ * may mean that the chain is halted or catching up. A slow payment alone may have a conflicting transaction, and never
+ * become final.
+ *
+ * <p>During an overload, new payments wait until the block arrives or the queues have drained. If the block is twice as
+ * late, the number of payments in flight is then limited too, like a TCP congestion window, so that the next burst is
+ * smaller.
  */
 public final class LateBlockThrottle {
     /** A vote queues about as long as a payment at each of a block's three steps. */

@@ -17,14 +17,21 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * Gives {@link Priority#CHEAP} payments the space that others leave in the next block, in their order of arrival. Approvals pause only
- * when two blocks are full, so ordinary payments always keep the second.
+ * Queues the payments with a low fee rate ({@link Priority#CHEAP}), and releases them for approval in their order of
+ * arrival, as long as they fit in the next block. A node answers BUSY only when final payments fill two blocks, so
+ * ordinary payments always have the second block to themselves.
  */
 public final class LeftoverSpace {
-    /** Bytes that this node has approved and that are not final yet. Voters count apart, so the sum of theirs can overshoot a block. */
+    /**
+     * Maximum bytes of cheap payments that this node has approved and that are not final yet. Each voter counts only
+     * its own, so together they can exceed a block.
+     */
     private static final long MAX_IN_FLIGHT_BYTES = TransactionRules.MAX_BYTES;
 
-    /** An approved payment stops counting after this long: it may have a rival, or other voters may have begun with another one. */
+    /**
+     * An approved payment stops counting after this long. It may have a conflicting transaction, or the other voters
+     * may be approving a different payment first.
+     */
     private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(10);
 
     private record InFlight(long bytes, Instant since) {}

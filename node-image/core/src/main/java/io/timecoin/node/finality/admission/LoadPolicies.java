@@ -7,7 +7,10 @@ import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.store.BufferedStore;
 import io.timecoin.node.step.Step;
 
-/** The policies with a state of their own, which both admission and approvals consult. */
+/**
+ * Groups the three stateful policies that limit the load. {@link MempoolAdmission} consults them before it accepts a
+ * payment, and {@code Approvals} before it signs one.
+ */
 public record LoadPolicies(LeftoverSpace leftover, DustAllowance dust, LateBlockThrottle throttle) {
     /** Creates the policies of a node that has just started. */
     public LoadPolicies(

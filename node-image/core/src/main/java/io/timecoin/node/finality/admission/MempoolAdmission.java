@@ -135,7 +135,10 @@ public final class MempoolAdmission {
         return orphans.contains(rival) && !rival.isFinal() && !rival.isLocked();
     }
 
-    /** This node can never approve it, and fetches it if a quorum does. A client's payment is still relayed to that quorum. */
+    /**
+     * Refuses a peer's payment if an input is locked for another transaction. This node can never approve it, and will
+     * fetch it if a quorum does. A client's payment is exempt, because this node must relay it to the other voters.
+     */
     private Optional<Refused> checkLocks(Candidate candidate) {
         return store.isLockedOut(candidate.transaction())
                 ? conflict("one of its inputs is locked for another transaction")
@@ -201,7 +204,7 @@ public final class MempoolAdmission {
                 BusyCause.CHEAP);
     }
 
-    /** Old locks may be dead, so they displace no ordinary payment. */
+    /** A payment that was locked earlier may never become final, so it may not evict an ordinary payment. */
     private Optional<Refused> checkRoom(Candidate candidate) {
         PendingTransaction pending = candidate.pending();
         Priority evicted = candidate.source().isLocked() ? Priority.CHEAP : pending.priority();

@@ -1,6 +1,7 @@
 /**
- * Decides which payments a node takes and approves first, so that no payer can stop the others. These are local policies: they never
- * change a lock or the validity of a payment.
+ * The mempool policy: decides which payments a node accepts and which it approves first, so that no payer can block the
+ * others. These are local policies, which never change a lock or the validity of a payment. They are unrelated to the
+ * admission of masternodes.
  */
 @NullMarked
 package io.timecoin.node.finality.admission;

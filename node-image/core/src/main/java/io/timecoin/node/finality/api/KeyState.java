@@ -1,7 +1,8 @@
 package io.timecoin.node.finality.api;
 
 /**
- * What consensus, sync and recovery know about this node's key.
+ * The state of the rest of the node, as far as it decides whether this node's key may approve payments. Consensus,
+ * block sync and recovery supply it.
  *
  * @param isHalted it has stopped signing permanently
  * @param isRecovering it has signed a recovery statement, or lacks the blocks of an accepted recovery

@@ -6,7 +6,9 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 
 /**
- * What a store had reached before a repair replaced its blocks. It holds only on a chain that has the same block (finality.md, Approving after a repair).
+ * How far a node's store had got before a repair ({@code resync}, {@code restore} or {@code snapshot import}) replaced
+ * its blocks. The node relies on this only if its new chain has the same block at that height (finality.md, Approving
+ * after a repair).
  *
  * @param height of its head; 0 if that was unreadable
  * @param head the hash of the block at that height

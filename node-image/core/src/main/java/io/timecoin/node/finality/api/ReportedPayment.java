@@ -5,7 +5,8 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 
 /**
- * A signed payment from a lock report that this node has not locked. It locks nothing until its inputs are checked.
+ * A signed payment that another voter's lock report lists, and that this node has not locked yet. It is kept on disk,
+ * and locks nothing until its inputs have been checked.
  *
  * @param reporter the voter whose disk quota it uses
  * @param awaited the txid of the parent whose output is unknown, or {@link #UNCHECKED}

@@ -1,6 +1,9 @@
 package io.timecoin.node.finality.api;
 
-/** How a node's chain relates to its network's, which decides what a quorum of the voters that it knows proves. */
+/**
+ * Whether this node's chain is up to date with the network's. That decides whether it may trust a certificate, because
+ * a quorum of outdated voters proves nothing.
+ */
 public enum Standing {
     /** As far as it can tell, its voters are the network's. */
     CURRENT,

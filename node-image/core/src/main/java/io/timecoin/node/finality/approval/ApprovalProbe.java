@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Shows on an idle chain that a masternode can approve payments. The node validates a payment of a coin that does not
- * exist, then approves {@link #TXID} like any payment, and its peers verify that approval. Nothing is locked or stored, and
- * the payment never leaves the node.
+ * Lets a voter prove that it can approve payments while nobody is paying, which the operator checks after an upgrade
+ * (finality.md, The approval probe).
+ *
+ * <p>The node validates a dummy payment of a coin that does not exist. It then signs an approval of the fixed ID
+ * {@link #TXID}, which its peers verify like any other. Nothing is locked or stored, and the dummy payment never leaves
+ * the node.
  */
 public final class ApprovalProbe {
 

@@ -11,8 +11,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Answers whether this node's key may approve payments now, and if not, why. A voter refuses a rival by its lock, so the gate stays
- * closed whenever a lock may be absent (finality.md, When a lock is absent). Every approval and lock report passes it.
+ * Decides whether this node may approve payments and report its locks now, and if not, says why. Every approval and
+ * lock report must pass this check.
+ *
+ * <p>Only its locks stop a voter from approving two spends of one coin. So the gate is closed whenever a lock may be
+ * missing, for example after a lost disk or during a lock handover (finality.md, When a lock is absent).
  */
 public final class ApprovalGate {
     private static final List<ApprovalObstacle> OBSTACLES = List.of(ApprovalObstacle.values());

@@ -1,6 +1,9 @@
 package io.timecoin.node.finality.gate;
 
-/** Why a key may not approve payments now. Root causes come first, and pauses of a moment last. */
+/**
+ * A reason why this node may not approve payments now. The constants are in the order of reporting: root causes first,
+ * and brief pauses last.
+ */
 public enum ApprovalObstacle {
     /** It has no seat in the current voter set. */
     NOT_A_VOTER,
@@ -13,7 +16,9 @@ public enum ApprovalObstacle {
 
     /** It has not caught up with its peers. */
     BEHIND,
-    /** A lock is absent, and the block that would refuse a rival in its place may be too. */
+    /**
+     * Its store was lost or repaired, so it may have neither the lock of a coin nor the block that has spent that coin.
+     */
     STORE_INCOMPLETE,
     /** It lacks the locks of earlier voter sets. */
     HANDOVER,

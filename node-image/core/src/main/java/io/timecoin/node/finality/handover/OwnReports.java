@@ -14,9 +14,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Signs this node's lock reports (finality.md, Lock handover). */
+/**
+ * Builds and signs this node's lock reports. A report lists the payments that the node had locked when a voter set
+ * ended, and that no block has decided (finality.md, Lock handover).
+ */
 final class OwnReports {
-    /** Counting reads a key for each dead lock, and the status is polled every second. */
+    /**
+     * How long the count of locked payments is cached. Counting reads one database key for each of them, and the status
+     * is polled every second.
+     */
     private static final Duration RECOUNT_AFTER = Duration.ofSeconds(10);
 
     /** The locks that this node held in an ended set, before it took over the other voters'. */

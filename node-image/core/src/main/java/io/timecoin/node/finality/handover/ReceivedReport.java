@@ -12,8 +12,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The parts of one voter's lock report received so far. Only the txids of missing payments are kept, up to a limit. A
- * report that exceeds it is truncated and never completes, but fewer payments are missing from its next copy.
+ * The parts of one voter's lock report that have arrived so far, with the txids of the listed payments that this node
+ * still has to fetch.
+ *
+ * <p>The number of those txids is limited. A report that exceeds the limit is truncated, and never counts as complete.
+ * The node still fetches the payments that it has noted, so fewer are missing when the voter sends the report again.
  */
 final class ReceivedReport {
     private final PublicKey voter;

@@ -20,11 +20,12 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * Turns reported payments into locks in slices, so that a whole report neither fills the heap nor blocks the event
- * loop. Only a valid spend locks a coin; otherwise one faulty voter could freeze any coin.
+ * The last step of a lock handover: checks the payments that the lock reports list, and locks their inputs. It works in
+ * slices, so that a large report neither fills the heap nor blocks the event loop.
  *
- * <p>A payment with an unknown input waits for that parent. The parent may arrive later in the same takeover, or in a
- * block that the reporter had and this node lacks.
+ * <p>Only a valid spend locks a coin, because one faulty voter could otherwise freeze any coin by reporting it. A
+ * payment with an unknown input waits for its parent. The parent may come later in the same takeover, or in a block
+ * that the reporter had and this node lacks.
  */
 final class Takeover {
     /** Minimum cost of a step, counted against the bytes of a slice. */

@@ -3,7 +3,10 @@ package io.timecoin.node.finality.handover;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 
-/** Learns what the lock handover decides about the payments of earlier voter sets. */
+/**
+ * Is told what the lock handover has decided about each payment of an earlier voter set, so that the mempool can
+ * follow.
+ */
 public interface TakeoverListener {
     /** An earlier set approved the transaction, or may have, and the current set must approve it again. */
     void locked(Transaction transaction);

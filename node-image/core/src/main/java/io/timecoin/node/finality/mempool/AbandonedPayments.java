@@ -7,11 +7,15 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * Remembers the payments that this node has dropped or refused without a quorum. Otherwise nodes would hand one that can never become
- * final back and forth for ever. A node does not fetch these, and does not rebroadcast one that a peer sends again.
+ * Remembers the payments that this node has dropped or refused, and that no quorum has approved. The node does not
+ * fetch them again, and does not rebroadcast one that a peer sends again. Otherwise nodes would pass a payment that can
+ * never become final back and forth forever.
  */
 public final class AbandonedPayments {
-    /** A full mempool, about 5 MB of heap. Forgetting one costs another stay in the mempool. */
+    /**
+     * As many txids as a full mempool has, about 5 MB of heap. A payment that is forgotten can enter the mempool once
+     * more.
+     */
     private final Set<Hash> txids =
             Collections.newSetFromMap(new BoundedMap<>(Capacity.DEFAULT.mempoolTransactions()));
 

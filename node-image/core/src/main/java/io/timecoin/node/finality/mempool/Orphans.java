@@ -14,7 +14,10 @@ public final class Orphans {
     /** Serialized size of two maximum-size transactions. */
     private static final long MAX_BYTES = 2L * TransactionRules.MAX_BYTES;
 
-    /** Final orphans get two full blocks, no more: without old blocks, a replayed certificate looks like one. */
+    /**
+     * Orphans with a certificate get the space of two full blocks. They need a limit too, because a node without old
+     * blocks cannot tell them from replays of old payments.
+     */
     private static final int MAX_FINAL_TRANSACTIONS = 30_000;
 
     private static final long MAX_FINAL_BYTES = 2L * BlockRules.MAX_BLOCK_BYTES;

@@ -1,6 +1,6 @@
 package io.timecoin.node.finality.mempool;
 
-/** A payment's claim to space in the mempool, lowest first. */
+/** A payment's priority in the mempool, lowest first. A full mempool evicts the lowest. */
 public enum Priority {
     /** An input is unknown or not final yet, so it may never pay anything. */
     WAITING,

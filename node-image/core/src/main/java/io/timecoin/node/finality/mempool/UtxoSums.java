@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sums the UTXO changes of payments as they become final, which would otherwise be most of their block's validation.
+ * Precomputes the digest of the UTXO changes of payments as they become final. Computing it for a whole block would
+ * otherwise take most of that block's validation time.
  *
- * <p>A sum takes 2 kB, so consecutive payments share one. Leaders fill blocks in about the same order, so a block
- * contains most groups whole. A txid determines its payment's changes, so a sum never becomes stale.
+ * <p>The digest is a sum over the changes, so partial sums can be added up. One sum takes 2 kB, so a group of
+ * consecutive payments shares one. Leaders fill blocks in about the same order, so a block contains most groups
+ * completely. A payment's changes depend only on its txid, so a sum never becomes stale.
  */
 public final class UtxoSums {
     /** Payments that share a sum. Only they refer to it, so it is freed with the last of them. */

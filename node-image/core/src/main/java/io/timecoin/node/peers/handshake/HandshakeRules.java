@@ -18,7 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Builds and validates handshake messages (protocol.md, Handshake). Stateless. */
+/**
+ * Builds and validates the three messages of a handshake (protocol.md, Handshake): the dialer's
+ * {@linkplain #opening opening}, the acceptor's signed {@linkplain #answer answer}, and the dialer's signed
+ * {@linkplain #proof proof}. It rejects a peer of another network, chain or protocol version, and one that cannot prove
+ * its identity.
+ *
+ * <p>It keeps no state. {@code HandshakeDriver} tracks each connection, and calls these methods in order.
+ */
 public final class HandshakeRules {
     private static final String ACKNOWLEDGED = "Handshake";
 

@@ -10,7 +10,8 @@ import io.timecoin.node.crypto.Signer;
 import java.util.List;
 
 /**
- * A masternode's approval of several transactions under one signature (finality.md).
+ * A voter's approval of several transactions with one signature, which covers the root of a Merkle tree of their txids
+ * (finality.md). A certificate needs only that signature and the path to its own transaction.
  *
  * @param set number of the voter set; the approval is valid only in that set
  * @param tree the Merkle tree of the transactions; the signature covers its root

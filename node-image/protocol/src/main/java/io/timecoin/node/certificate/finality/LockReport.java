@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists the unconfirmed transactions that a masternode approved in a voter set that has ended (finality.md).
- * By signing it, the masternode promises to approve nothing more in that set. Long reports are split into signed parts.
+ * One part of a voter's list of the unconfirmed transactions that it has locked, sent when a voter set has ended
+ * (finality.md, Lock handover). By signing it, the voter promises to approve nothing more in that set. A long list is
+ * split into several parts, each signed separately.
  *
  * @param set number of the voter set that has ended
  * @param whole hash of all transaction IDs of the report, the same in every part

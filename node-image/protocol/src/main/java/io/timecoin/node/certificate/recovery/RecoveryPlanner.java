@@ -30,7 +30,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Derives a {@link RecoveryPlan} from statements. */
+/**
+ * Derives the {@link RecoveryPlan} from the survivors' statements: it picks the highest head, adds the
+ * {@link KeptBlocks}, builds the recovery block that deregisters the lost voters, and merges the survivors' locks.
+ */
 final class RecoveryPlanner {
     private static final Bytes DOMAIN = Bytes.utf8("TIME recovery record/1\n");
 

@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The statements of all survivors. They determine how the chain continues; see {@link #plan}. */
+/**
+ * The signed {@link Statement}s of all voters that survive the loss of a quorum. Every node derives the same blocks
+ * from them to continue the chain; see {@link #plan}.
+ */
 public final class RecoveryRecord {
     /** Maximum serialized size: a full mempool and a full block, plus back-references from 100 survivors. */
     public static final int MAX_BYTES = 128 << 20;

@@ -9,7 +9,8 @@ import io.timecoin.node.crypto.Signature;
 import java.util.List;
 
 /**
- * One survivor's signature of a record.
+ * A surviving voter's precommits for the blocks of a {@link RecoveryRecord} (recovery.md, Steps). The precommits of all
+ * survivors together replace the quorum in those blocks' certificates.
  *
  * @param precommits one per block of the record, lowest first
  */

@@ -18,7 +18,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * One survivor's view of a halted chain, used as input to a recovery (recovery.md).
+ * What one surviving voter knows about a halted chain: its newest block, a block that may have been decided above it,
+ * and its locked payments. The statements of all survivors determine how a recovery continues the chain (recovery.md,
+ * Steps).
  *
  * @param survivors the nodes that recover together, including the author
  * @param intact whether the author's store holds everything that its key has signed

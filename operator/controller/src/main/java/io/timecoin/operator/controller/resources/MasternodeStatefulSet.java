@@ -18,9 +18,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Builds the StatefulSet of one masternode. Each has its own, so that it restarts at its own revision and mounts only
- * its own key. The update strategy is OnDelete, because only the operator knows which Pods the quorum can tolerate
- * losing.
+ * Builds the StatefulSet of one masternode. Each masternode has a StatefulSet of its own with one replica, so that it
+ * can run another revision than the others during a rollout, and mounts only its own key.
+ *
+ * <p>The update strategy is OnDelete, so Kubernetes never restarts a Pod because its template has changed. The operator
+ * deletes the Pods itself, because only it knows how many the quorum can tolerate losing.
  */
 public final class MasternodeStatefulSet {
     private MasternodeStatefulSet() {}
@@ -75,7 +77,10 @@ public final class MasternodeStatefulSet {
                 .build();
     }
 
-    /** Reads the masternode from a StatefulSet's metadata, which those of genesis members may lack. */
+    /**
+     * Reads the masternode's identity from a StatefulSet's metadata. Empty if that metadata is missing, as it may be
+     * for a masternode of the genesis.
+     */
     public static Optional<MasternodeIdentity> identity(StatefulSet live) {
         return Labels.findAnnotation(live, Labels.PUBLIC_KEY)
                 .flatMap(MasternodeStatefulSet::publicKey)

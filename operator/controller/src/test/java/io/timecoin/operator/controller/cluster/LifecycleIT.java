@@ -23,6 +23,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/**
+ * Runs the operator against an API server, from a new TimeNetwork to a running network, and checks the objects that it
+ * creates.
+ */
 @ExtendWith(ApiServer.class)
 @SharedSetUp
 class LifecycleIT {

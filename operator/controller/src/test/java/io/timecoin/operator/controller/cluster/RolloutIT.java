@@ -26,6 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+/**
+ * Runs rollouts against an API server: upgrades in waves, rollbacks of bad images, and an operator that is killed or
+ * replaced in the middle of a wave.
+ */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

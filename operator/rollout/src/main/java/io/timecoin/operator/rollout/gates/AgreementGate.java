@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that masternodes report the same block and UTXO accumulator at every height that they share. Two blocks at one
- * height are a fork, which fails permanently; a node rebuilds a differing accumulator itself.
+ * Checks that the masternodes have not forked: at every recent height that two of them report, they must have the same
+ * block hash and the same digest of the UTXO set. Different blocks fail the gate permanently. A different digest may
+ * still pass later, because a node that notices it rebuilds its UTXO set.
  */
 final class AgreementGate implements Gate {
     /**

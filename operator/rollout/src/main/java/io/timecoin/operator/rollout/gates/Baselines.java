@@ -8,11 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 
-/** Captures the counters from which the gates measure. */
+/**
+ * Captures a baseline: the current time, the height, and the counters of missed slots and handshakes. Nodes report only
+ * totals since their start, so the gates subtract the baseline to learn what has happened since.
+ */
 final class Baselines {
     private Baselines() {}
 
-    /** The total handshakes of the checked masternodes since they started, without those that failed with strangers. */
+    /** The handshakes of the checked masternodes since they started, excluding failed ones with unknown peers. */
     record Handshakes(long completed, long failed) {
         Handshakes since(GateBaseline from) {
             return new Handshakes(completed - from.handshakes(), failed - from.failedHandshakes());
@@ -67,7 +70,10 @@ final class Baselines {
         return height - Math.clamp(blocksSince, 0, height);
     }
 
-    /** Counts elapsed slots that have no block yet. They will be counted as missed, but are not new misses. */
+    /**
+     * Counts the slots that have passed without a block so far. Nodes report them as missed only when those blocks
+     * arrive. A baseline includes them now, so that they do not look like new misses later.
+     */
     static long lateSlots(GateContext context) {
         Duration interval = context.spec().chain().blockInterval().duration();
         return context.network()

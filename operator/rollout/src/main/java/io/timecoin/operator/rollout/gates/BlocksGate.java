@@ -14,10 +14,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Checks that since the baseline the chain advanced by {@code minAdvance} blocks, missed no slot, and another
- * masternode saw each checked one sign. If blocks are too rare to wait for in each wave, a heartbeat seen by a quorum
- * replaces them until the final gate. On a shared chain the signatures are checked first, and slots that other owners
- * miss only delay the wave.
+ * Checks that the chain advances, and that the restarted masternodes take part. Since the baseline, there must be
+ * {@code minAdvance} new blocks and no missed slot, and another masternode must have seen each checked voter sign a
+ * block.
+ *
+ * <p>With a long block interval, waiting for blocks in every wave would take too long. A wave then passes if a quorum
+ * has received a heartbeat from each checked voter, and only the final gate waits for blocks.
+ *
+ * <p>If the chain has other owners, a late block may be their fault. The gate then checks the signatures first, and a
+ * slot that others have missed delays the wave without failing it.
  */
 final class BlocksGate implements Gate {
     /** With {@code when: Auto}, networks with a longer block interval wait for blocks only in the final gate. */

@@ -8,7 +8,14 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Evaluates the gates (rollout-reference.md, Gates) and estimates how long they take. */
+/**
+ * Evaluates the gates, which are the health checks that each wave of a rollout must pass before the next one starts
+ * (rollout-reference.md, Gates). After the last wave, the whole network must pass them once more: that is the final
+ * gate.
+ *
+ * <p>Each {@link Gate} is a pure function from a {@link GateContext} to a {@link Verdict}. {@link Sampling} repeats the
+ * evaluation until enough consecutive samples have passed. This class also estimates how long that takes.
+ */
 public final class Gates {
     private Gates() {}
 

@@ -11,10 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that each masternode has exactly one connection to each peer, and that enough handshakes succeeded since the
- * baseline. Pending handshakes, refused dials and failures with strangers are not counted. On a shared chain the
- * handshakes of other owners fail too, so failures are ignored, and each checked masternode must be connected to one of
- * their voters.
+ * Checks that the restarted masternodes can connect to their peers:
+ *
+ * <ul>
+ *   <li>Each checked voter has exactly one connection to every other live voter of this network.
+ *   <li>Of the handshakes that ended since the baseline, at least {@code minSuccess} completed. Refused connections are
+ *       not counted, nor are failed handshakes with unknown peers, which any port scanner can cause.
+ * </ul>
+ *
+ * <p>If the chain has other owners, their restarts cause failed handshakes too. The success rate is then ignored.
+ * Instead, each checked masternode must be connected to at least one voter of another owner.
  */
 final class HandshakesGate implements Gate {
     @Override

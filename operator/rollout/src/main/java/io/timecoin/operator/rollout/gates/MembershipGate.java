@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that every live voter counts the same number of active masternodes, and at least the live and the checked
- * ones. A dead masternode stays active for three minutes, but not on a node that has started since, so the counts may
- * differ by the voters that are down. On a shared chain other owners can cause differing counts, which then only delay
- * the wave.
+ * Checks that the voters agree on how many masternodes are active. Each must count at least this network's live and
+ * checked voters.
+ *
+ * <p>The counts may differ by the number of voters that are down. A node counts a dead masternode as active for three
+ * more minutes, whereas a node that has restarted since does not count it at all. If the chain has other owners, they
+ * can cause differing counts, so a difference then delays the wave without failing it.
  */
 final class MembershipGate implements Gate {
     @Override

@@ -10,12 +10,16 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Checks that another masternode verified an approval by each checked voter since its start, of a payment or of the
- * probe, which needs no traffic. An image without the probe is checked only while payments are being approved.
+ * Checks that each restarted voter approves payments: another masternode must have verified one of its approvals since
+ * it started. On an idle chain, that approval is the probe, a dummy approval that every voter sends regularly
+ * (finality.md, The approval probe). An old image that sends no probe is checked only while there are real payments.
  */
 final class PaymentsGate implements Gate {
 
-    /** A healthy masternode may skip a payment that is final before its turn, so an old one proves nothing. */
+    /**
+     * Only payments this recent count as traffic. A healthy voter may skip a payment that is already final, so it
+     * cannot be blamed for an old one.
+     */
     private static final Duration TRAFFIC_WINDOW = Duration.ofSeconds(30);
 
     @Override

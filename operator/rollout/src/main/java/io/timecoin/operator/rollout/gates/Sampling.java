@@ -10,14 +10,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Samples the gates, and keeps the samples in the status so that another process can continue.
+ * Evaluates the gates repeatedly until they have passed often enough. The progress is kept in the status, so that a
+ * restarted operator can continue.
  *
  * <ol>
- *   <li>The baseline is taken once the version and ready gates pass, and again after any disturbance of those, of
- *       blocks or of handshakes, so that the gates measure an undisturbed period. Blocks count from the last restart or
- *       missed slot, so a failed handshake does not cost another {@code minAdvance} intervals.
- *   <li>A sample counts once {@code interval} has elapsed since the last counted one. A bad sample resets the count
- *       immediately.
+ *   <li>The baseline is taken once the version and ready gates pass. It is taken again if one of them stops passing, a
+ *       slot is missed or too many handshakes fail, so that the gates measure an undisturbed period. Blocks are still
+ *       counted from the last restart or missed slot, so a failed handshake does not cost another {@code minAdvance}
+ *       block intervals.
+ *   <li>A good sample counts once {@code interval} has elapsed since the last counted one. A bad sample resets the
+ *       count immediately.
  *   <li>Sampling passes after {@code samples} consecutive good samples, if every gate passes at the last one.
  * </ol>
  *

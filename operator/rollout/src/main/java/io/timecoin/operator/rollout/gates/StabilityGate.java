@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Checks that for {@code stableFor} no connection was lost, no pong was missed and no handshake failed, and that each
- * peer has answered a ping. A connection's age proves that it was not lost, so no history is needed.
+ * Checks that the connections of the restarted masternodes have been stable for {@code stableFor}: none was lost, no
+ * ping went unanswered, no handshake failed, and each peer has answered at least one ping. Nodes report the age of each
+ * connection, which proves that it was not lost, so the operator keeps no history.
  */
 final class StabilityGate implements Gate {
     @Override
