@@ -1,26 +1,29 @@
 package io.timecoin.node.metrics;
 
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.TierActivity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Exports masternode and rule set metrics. Heartbeats are grouped by tier to keep the cardinality low. */
 final class MasternodeMetrics {
-    private final MultiGauge active;
-    private final MultiGauge uptime;
-    private final MultiGauge witnesses;
-    private final MultiGauge belowUptime;
+    private static final String TIER = "tier";
+
+    private final SeriesGauge active;
+    private final SeriesGauge uptime;
+    private final SeriesGauge witnesses;
+    private final SeriesGauge belowUptime;
 
     private final AtomicLong waitingToStop;
     private final AtomicLong rulesInForce;
     private final AtomicLong rulesKnown;
     private final AtomicLong rulesAwaited;
 
-    MasternodeMetrics(MetricFactory metrics) {
+    MasternodeMetrics(PrometheusMeterRegistry registry) {
+        MetricFactory metrics = new MetricFactory(registry);
         waitingToStop =
                 metrics.gauge(
                         "masternodes.waiting.to.stop",
@@ -32,20 +35,16 @@ final class MasternodeMetrics {
                         "rules.waiting.for",
                         "Masternodes that have not signalled the next rule set");
         active =
-                metrics.multiGauge(
-                        "masternodes.active", "Masternodes with a recent heartbeat, by tier");
+                new SeriesGauge(registry, "masternodes.active", "Masternodes with a recent heartbeat, by tier", TIER);
         uptime =
-                metrics.multiGauge(
-                        "masternodes.uptime.ratio",
-                        "Mean uptime from verified heartbeats, by tier");
+                new SeriesGauge(registry, "masternodes.uptime.ratio",
+                        "Mean uptime from verified heartbeats, by tier", TIER);
         witnesses =
-                metrics.multiGauge(
-                        "masternodes.witnesses",
-                        "Mean number of witnesses of the newest heartbeat, by tier");
+                new SeriesGauge(registry, "masternodes.witnesses",
+                        "Mean number of witnesses of the newest heartbeat, by tier", TIER);
         belowUptime =
-                metrics.multiGauge(
-                        "masternodes.below.uptime",
-                        "Masternodes below the expected uptime, by tier");
+                new SeriesGauge(registry, "masternodes.below.uptime",
+                        "Masternodes below the expected uptime, by tier", TIER);
     }
 
     void update(NodeStatus status) {
@@ -61,13 +60,9 @@ final class MasternodeMetrics {
     }
 
     private static void update(
-            MultiGauge rows, List<TierActivity> tiers, ToDoubleFunction<TierActivity> figure) {
-        rows.register(
+            SeriesGauge gauge, List<TierActivity> tiers, ToDoubleFunction<TierActivity> figure) {
+        gauge.set(
                 tiers.stream()
-                        .<MultiGauge.Row<?>>map(tier ->
-                                MultiGauge.Row.of(
-                                        Tags.of("tier", tier.tier()), figure.applyAsDouble(tier)))
-                        .toList(),
-                true);
+                        .collect(Collectors.toMap(tier -> List.of(tier.tier()), figure::applyAsDouble)));
     }
 }

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +16,7 @@ import java.util.function.ToDoubleFunction;
  * units and {@code _total}.
  */
 final class MetricFactory {
-    private static final String PREFIX = "time.node.";
+    static final String PREFIX = "time.node.";
 
     private final MeterRegistry registry;
 
@@ -50,11 +49,6 @@ final class MetricFactory {
                 .strongReference(true)
                 .register(registry);
         return figure;
-    }
-
-    /** Registers a gauge whose tagged series come and go. */
-    MultiGauge multiGauge(String name, String help) {
-        return MultiGauge.builder(PREFIX + name).description(help).register(registry);
     }
 
     /** Registers a gauge that is sampled at each scrape; the supplier must be cheap and thread-safe. */

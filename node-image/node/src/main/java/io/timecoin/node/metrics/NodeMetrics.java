@@ -1,8 +1,8 @@
 package io.timecoin.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.consensus.ConsensusTimeout;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.NodeReport.BlockBackfilled;
@@ -75,16 +75,16 @@ public final class NodeMetrics {
      * @param clock timestamps the arrival of blocks
      * @param blockIntervalSeconds the time between two slots
      */
-    public NodeMetrics(MeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
+    public NodeMetrics(PrometheusMeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
         this.clock = clock;
         MetricFactory metrics = new MetricFactory(registry);
         metrics.gauge("block.interval.seconds", "Block interval of the chain")
                 .set(blockIntervalSeconds);
         metrics.gauge("start.timestamp.seconds", "Unix time at which this node started")
                 .set(clock.instant().getEpochSecond());
-        peers = new PeerMetrics(metrics);
+        peers = new PeerMetrics(registry);
         transactions = new TransactionMetrics(metrics);
-        masternodes = new MasternodeMetrics(metrics);
+        masternodes = new MasternodeMetrics(registry);
         clocks = new ClockMetrics(metrics, clock);
         height = metrics.gauge("height", "Height of the newest block");
         lastBlock =

@@ -1,9 +1,8 @@
 package io.timecoin.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.peers.api.CloseReason;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
@@ -23,10 +22,12 @@ import io.timecoin.node.peers.api.PeerReport.RefusedByPeer;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** Exports peer connection metrics, with close reasons and faults as tags. */
 final class PeerMetrics {
@@ -49,7 +50,7 @@ final class PeerMetrics {
     private final Map<Direction, AtomicLong> peers = new EnumMap<>(Direction.class);
     private final SortedMap<ConnectionId, PeerInfo> ready = new TreeMap<>();
     private final AtomicLong encrypted;
-    private final MultiGauge matrix;
+    private final SeriesGauge matrix;
     private final CountersByKind<Direction> begun;
     private final Timer completed;
     private final CountersByKind<CloseReason> failed;
@@ -61,7 +62,8 @@ final class PeerMetrics {
     private final Counter bans;
     private final Counter failedDials;
 
-    PeerMetrics(MetricFactory metrics) {
+    PeerMetrics(PrometheusMeterRegistry registry) {
+        MetricFactory metrics = new MetricFactory(registry);
         for (Direction direction : Direction.values()) {
             peers.put(
                     direction,
@@ -73,9 +75,9 @@ final class PeerMetrics {
         }
         encrypted = metrics.gauge("peers.encrypted", "Established connections that are encrypted");
         matrix =
-                metrics.multiGauge(
+                new SeriesGauge(registry,
                         "peer.connected",
-                        "1 for each connected peer, with direction, version and encryption");
+                        "1 for each connected peer, with direction, version and encryption", "peer", "direction", "encrypted", "version");
         begun =
                 metrics.counters(
                         "handshakes.begun",
@@ -149,22 +151,17 @@ final class PeerMetrics {
         encrypted.set(ready.values().stream().filter(PeerInfo::encrypted).count());
         SortedMap<String, PeerInfo> byName = new TreeMap<>();
         ready.values().forEach(peer -> byName.put(peer.name(), peer));
-        // Every row has the value 1, so only new and closed connections touch the registry.
-        matrix.register(
-                byName.values().stream().limit(MATRIX_ROWS).map(PeerMetrics::row).toList(), false);
+        matrix.set(
+                byName.values().stream()
+                        .limit(MATRIX_ROWS)
+                        .collect(Collectors.toMap(PeerMetrics::labels, _ -> 1.0)));
     }
 
-    private static MultiGauge.Row<?> row(PeerInfo peer) {
-        return MultiGauge.Row.of(
-                Tags.of(
-                        "peer",
-                        peer.name(),
-                        "direction",
-                        CountersByKind.tag(peer.direction()),
-                        "encrypted",
-                        Boolean.toString(peer.encrypted()),
-                        "version",
-                        peer.isReference() ? REFERENCE : peer.version()),
-                1);
+    private static List<String> labels(PeerInfo peer) {
+        return List.of(
+                peer.name(),
+                CountersByKind.tag(peer.direction()),
+                Boolean.toString(peer.encrypted()),
+                peer.isReference() ? REFERENCE : peer.version());
     }
 }

@@ -12,6 +12,8 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.MempoolSize;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.StatusCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -126,6 +128,42 @@ class NodeMetricsTest {
         assertMeter("time_node_transactions_total{fate=\"dropped\"} 0.0");
         assertMeter("time_node_transactions_held_back_total 1.0");
         assertMeter("time_node_consensus_resent_total 3.0");
+    }
+
+    @Test
+    void aScrapeSeesEachSeriesOnceWhileTheirValuesChange() throws InterruptedException {
+        List<NodeStatus> statuses = List.of(withActive(3), withActive(4));
+        metrics.update(statuses.getFirst());
+        Thread loop =
+                Thread.ofPlatform()
+                        .start(() -> {
+                            while (!Thread.currentThread().isInterrupted()) {
+                                statuses.forEach(metrics::update);
+                            }
+                        });
+        try {
+            for (int scrape = 0; scrape < 100; scrape++) {
+                assertThat(registry.scrape().lines().filter(line -> line.contains("{tier=")))
+                        .as("four gauges of two tiers")
+                        .hasSize(8);
+            }
+        } finally {
+            loop.interrupt();
+            loop.join();
+        }
+        assertMeter("time_node_masternodes_active{tier=\"Gold\"} 4.0");
+        assertMeter("time_node_masternodes_uptime_ratio{tier=\"Free\"} 0.5");
+
+        metrics.update(StatusCodec.parse("{}"));
+        assertThat(registry.scrape()).doesNotContain("{tier=");
+    }
+
+    private static NodeStatus withActive(int gold) {
+        return StatusCodec.parse(
+                """
+                {"consensus":{"tiers":[{"tier":"Gold","active":%d},{"tier":"Free","uptime":0.5}]}}
+                """
+                        .formatted(gold));
     }
 
     private static NodeReport committed(long height, boolean missed) {

@@ -21,7 +21,7 @@ class PeerMetricsTest {
 
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final PeerMetrics peers = new PeerMetrics(new MetricFactory(registry));
+    private final PeerMetrics peers = new PeerMetrics(registry);
 
     @Test
     void connectionsAreCountedByDirectionAsLongAsTheyAreReady() {
@@ -39,6 +39,18 @@ class PeerMetricsTest {
                         id(1), peer(Direction.INBOUND), CloseReason.PING_TIMEOUT, ""));
         assertMeter("time_node_peers{direction=\"inbound\"} 0.0");
         assertMeter("time_node_connections_lost_total{reason=\"ping_timeout\"} 1.0");
+    }
+
+    @Test
+    void aPeerHasASeriesWhileItIsConnected() {
+        completed(1, Direction.INBOUND);
+        assertMeter(
+                "time_node_peer_connected{direction=\"inbound\",encrypted=\"true\",peer=\"gold-1\",version=\"reference\"} 1.0");
+
+        peers.count(
+                new PeerReport.PeerLost(
+                        id(1), peer(Direction.INBOUND), CloseReason.PING_TIMEOUT, ""));
+        assertThat(registry.scrape()).doesNotContain("time_node_peer_connected");
     }
 
     @Test

@@ -42,7 +42,7 @@ class RuntimeMetricsTest {
     void everyMeterHasOurPrefixAndHelp() {
         ProcessMetrics.register(registry);
         new RuntimeMetrics(registry).watchInbox(() -> 0, () -> Duration.ZERO);
-        var peers = new PeerMetrics(new MetricFactory(registry));
+        var peers = new PeerMetrics(registry);
 
         List<String> types =
                 registry.scrape().lines().filter(line -> line.startsWith("# TYPE ")).toList();
