@@ -98,8 +98,8 @@ func startValidator(ctx context.Context, home string, index int, log *os.File) (
 	return validator, validator.Start()
 }
 
-// withNetwork runs work while the validators run, and then removes them and their files.
-func withNetwork(ctx context.Context, work func(pids []int) error) error {
+// withNetwork runs work while the validators run, and then removes them and their files. After a failure, it keeps their log.
+func withNetwork(ctx context.Context, work func(pids []int) error) (failure error) {
 	home, err := os.MkdirTemp("", "cometbft-")
 	if err != nil {
 		return err
@@ -108,11 +108,18 @@ func withNetwork(ctx context.Context, work func(pids []int) error) error {
 	if err := createNetwork(home); err != nil {
 		return err
 	}
-	log, err := os.Create(filepath.Join(home, "log"))
+	log, err := os.CreateTemp("", "cometbft-*.log")
 	if err != nil {
 		return err
 	}
-	defer log.Close()
+	defer func() {
+		log.Close()
+		if failure == nil {
+			failure = os.Remove(log.Name())
+		} else {
+			failure = fmt.Errorf("%w\nthe validators' log is kept in %s", failure, log.Name())
+		}
+	}()
 
 	var validators []*exec.Cmd
 	var pids []int

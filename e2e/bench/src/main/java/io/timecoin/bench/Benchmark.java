@@ -48,8 +48,8 @@ abstract class Benchmark implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         try (BenchSandbox sandbox = BenchSandbox.of(context)) {
-            measure(sandbox);
-        } catch (CommandException e) {
+            measureOrKeepLogs(sandbox);
+        } catch (Exception e) {
             // A late failure, such as a missed deadline at the largest size, must not lose an
             // hour's figures.
             if (!samples.results().isEmpty()) {
@@ -59,6 +59,15 @@ abstract class Benchmark implements Callable<Integer> {
         }
         samples.print(format, context.terminal());
         return ExitCode.OK.number();
+    }
+
+    private void measureOrKeepLogs(BenchSandbox sandbox) throws Exception {
+        try {
+            measure(sandbox);
+        } catch (Exception e) {
+            sandbox.keepLogs();
+            throw e;
+        }
     }
 
     final void announce(int round, int rounds) {

@@ -32,6 +32,9 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
     /** The default network with the manual's settings for a busy node. */
     public static final String BUSY = "manifests/networks/busy.yaml";
 
+    /** Where {@link CliContext#in} keeps the local networks. */
+    private static final String STATE = "state";
+
     public static BenchSandbox of(CliContext context) throws IOException {
         Path folder = Files.createTempDirectory("timenet-bench-");
         BenchSandbox sandbox = new BenchSandbox(context.in(folder), folder);
@@ -45,7 +48,7 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
     private void cleanUpAfterInterrupt() {
         if (Files.exists(folder)) {
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
-            if (Files.exists(folder.resolve("state"))) {
+            if (Files.exists(folder.resolve(STATE))) {
                 down();
             }
             close();
@@ -98,8 +101,34 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
         return new LocalFunds(context, network());
     }
 
+    /** Removes the network. Its logs stay in the sandbox, because a round also ends here when it fails. */
     public void down() {
+        setLogsAside();
         TimenetCommand.commandLine(context).execute("down", "--data");
+    }
+
+    /** Saves the logs of the running local networks for {@link #keepLogs}, in place of those of earlier ones. */
+    public void setLogsAside() {
+        Path aside = folder.resolve("last-network");
+        StateFiles.deleteTree(aside);
+        try {
+            NodeLogs.copy(folder.resolve(STATE), aside);
+        } catch (IOException e) {
+            context.terminal().printErr("cannot save the nodes' logs: " + e);
+        }
+    }
+
+    /** Copies all logs to a folder that outlives the sandbox, and names it. */
+    public void keepLogs() {
+        try {
+            if (!NodeLogs.below(folder).isEmpty()) {
+                Path kept = Files.createTempDirectory("timenet-bench-logs-");
+                NodeLogs.copy(folder, kept);
+                context.terminal().printErr("the nodes' logs are kept in " + kept);
+            }
+        } catch (IOException e) {
+            context.terminal().printErr("cannot keep the nodes' logs: " + e);
+        }
     }
 
     /** Runs a command as a user would, including JVM startup, and returns the elapsed seconds. */
