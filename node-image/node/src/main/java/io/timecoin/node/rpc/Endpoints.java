@@ -40,6 +40,15 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
 
     /** Returns the routes of a node that cannot start yet: it is live but not ready. */
     static List<Route> waiting(Supplier<String> reason) {
+        Endpoint starting =
+                _ ->
+                        Response.json(
+                                503,
+                                Json.object()
+                                        .put("error", "the node is starting: " + reason.get())
+                                        .put("starting", reason.get()))
+                                // Tells a client that its call had no effect.
+                                .with("Retry-After", "10");
         return List.of(
                 probe("/health/live", _ -> Response.json(200, Json.object().put("live", true))),
                 probe(
@@ -50,7 +59,11 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                                         Json.object()
                                                 .put("ready", false)
                                                 .put("reason", reason.get()))),
-                open("/status", _ -> Response.error(503, reason.get())));
+                open("/", starting),
+                open("/status", starting),
+                open("/metrics", starting),
+                new Route("POST", "/", Audience.ANYONE, starting),
+                new Route("POST", "/rpc", Audience.ANYONE, starting));
     }
 
     private static Route open(String path, Endpoint endpoint) {

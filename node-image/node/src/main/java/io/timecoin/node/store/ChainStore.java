@@ -56,8 +56,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     /** Releases the directory lock. */
     private final Runnable release;
 
+    private final ProgressListener progress;
+    private boolean wasRebuiltAtOpen;
+
     private ChainStore(
-            Path directory, Database database, StorageFormats formats, Runnable release) {
+            Path directory, Database database, StorageFormats formats, ProgressListener progress, Runnable release) {
         this.directory = directory;
         this.database = database;
         this.rows = database.rows();
@@ -68,6 +71,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         this.backlog = new IndexBacklog(database);
         this.ledger = new LedgerStore(rows, journal, pages, backlog);
         this.writer = new StoreWriter(directory, database, formats, journal, pages, backlog);
+        this.progress = progress;
         this.release = release;
     }
 
@@ -81,28 +85,33 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return open(directory, identity, StorageFormats.KNOWN);
     }
 
-    /** Like {@link #open(Path, StoreIdentity)}, with this much memory. */
-    public static ChainStore open(Path directory, StoreIdentity identity, StoreMemory memory) {
-        return open(directory, identity, StorageFormats.KNOWN, memory);
+    /**
+     * Like {@link #open(Path, StoreIdentity)}, with this much memory.
+     *
+     * @param progress hears of each step that takes longer as the chain grows; most stores need none. It may throw to
+     *     interrupt the step, which then continues when the store is opened again
+     */
+    public static ChainStore open(Path directory, StoreIdentity identity, StoreMemory memory, ProgressListener progress) {
+        return open(directory, identity, StorageFormats.KNOWN, memory, progress);
     }
 
     static ChainStore open(Path directory, StoreIdentity identity, StorageFormats formats) {
-        return open(directory, identity, formats, StoreMemory.DEFAULT);
+        return open(directory, identity, formats, StoreMemory.DEFAULT, ProgressListener.NONE);
     }
 
     private static ChainStore open(
-            Path directory, StoreIdentity identity, StorageFormats formats, StoreMemory memory) {
+            Path directory, StoreIdentity identity, StorageFormats formats, StoreMemory memory, ProgressListener progress) {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         try {
             Database database = StoreFiles.openOrCreate(directory, identity, formats, memory);
             try {
-                return new ChainStore(directory, database, formats, lock::close)
+                return new ChainStore(directory, database, formats, progress, lock::close)
                         .prepare(identity.genesis());
-            } catch (StoreException e) {
+            } catch (RuntimeException e) {
                 database.close();
                 throw e;
             }
-        } catch (StoreException e) {
+        } catch (RuntimeException e) {
             lock.close();
             throw e;
         }
@@ -116,14 +125,25 @@ public final class ChainStore implements BlockSource, AutoCloseable {
             backlog.resume(ledger, height());
         } else {
             rebuild(genesis);
+            wasRebuiltAtOpen = true;
         }
-        hashes.indexMissing(baseHeight(), height());
+        indexHashes();
         return this;
+    }
+
+    private void indexHashes() {
+        hashes.indexMissing(
+                baseHeight(), height(), done -> progress.report("the index of block hashes", done));
+    }
+
+    /** Whether opening the store ran a rebuild that was due, or finished an interrupted one. */
+    public boolean wasRebuiltAtOpen() {
+        return wasRebuiltAtOpen;
     }
 
     /** Wraps a database that the caller opens and closes. */
     public static ChainStore wrap(Path directory, Database database) {
-        return new ChainStore(directory, database, StorageFormats.KNOWN, () -> {});
+        return new ChainStore(directory, database, StorageFormats.KNOWN, ProgressListener.NONE, () -> {});
     }
 
     /** Returns the head, the masternodes and the consensus record, as far as they are stored. */
@@ -372,8 +392,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                     "cannot rebuild the UTXO set: blocks below %d are pruned".formatted(lowest()));
         }
         backlog.catchUp();
-        new Reindexer(database, this, genesis).run(head.get());
-        hashes.indexMissing(baseHeight(), height());
+        new Reindexer(database, this, genesis, head.get(), progress).run();
+        indexHashes();
     }
 
     /** Whether all data derived from the blocks is present; older versions did not store all of it. */

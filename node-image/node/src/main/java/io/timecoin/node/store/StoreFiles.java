@@ -312,6 +312,13 @@ public final class StoreFiles {
         }
     }
 
+    /** Refuses a store whose coins are incomplete, because a rebuild is running or was interrupted. */
+    public static void requireNoRebuild(Path directory, Database database) {
+        if (RebuildCheckpoint.exists(database.rows())) {
+            throw StoreException.rebuilding(directory);
+        }
+    }
+
     public static Hash genesis(Path directory, Database database) {
         return new Hash(meta(directory, database, GENESIS_KEY, Hash.LENGTH));
     }

@@ -67,6 +67,9 @@ public final class SnapshotCache implements AutoCloseable {
                     new NetworkSnapshot.Node(name, access, Optional.of(answered.status()), "");
             case Health.Unreachable(String cause, _) ->
                     new NetworkSnapshot.Node(name, access, Optional.empty(), cause);
+            case Health.Starting(String progress) ->
+                    new NetworkSnapshot.Node(
+                            name, access, Optional.empty(), "starting: " + progress);
             case Health.NotAMasternode _, Health.NotRunning _ ->
                     new NetworkSnapshot.Node(
                             name, access, Optional.empty(), "the endpoint is not a masternode");

@@ -1,5 +1,7 @@
 package io.timecoin.operator.platform;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.network.Health;
@@ -22,6 +24,11 @@ import java.util.Optional;
 public final class NodeClient implements AutoCloseable {
     /** A node responds from memory, so a slower one is unhealthy. */
     public static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /** The characters of a starting node's progress that are kept, because a network's status quotes them. */
+    private static final int MAX_PROGRESS_CHARS = 300;
+
+    private static final JsonMapper JSON = new JsonMapper();
 
     private final HttpClient http =
             HttpClient.newBuilder()
@@ -83,9 +90,23 @@ public final class NodeClient implements AutoCloseable {
             return Health.fromResponse(answer.body(), clock.instant(), instance);
         }
         String said = "GET /status answers HTTP " + code;
+        if (code == HttpURLConnection.HTTP_UNAVAILABLE) {
+            return starting(answer.body()).orElseGet(() -> new Health.Unreachable(said, true));
+        }
         return code < HttpURLConnection.HTTP_INTERNAL_ERROR
                 ? new Health.NotAMasternode(said)
-                : new Health.Unreachable(said, code == HttpURLConnection.HTTP_UNAVAILABLE);
+                : new Health.Unreachable(said);
+    }
+
+    /** Reads the answer of a node that is still starting; empty for any other text, such as a proxy's error page. */
+    private static Optional<Health> starting(String body) {
+        try {
+            return Optional.ofNullable(JSON.readTree(body).path("starting").textValue())
+                    .map(text -> text.substring(0, Math.min(text.length(), MAX_PROGRESS_CHARS)))
+                    .map(text -> new Health.Starting(text.replaceAll("\\p{Cc}", " ")));
+        } catch (JsonProcessingException notJson) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the response body of a {@code GET} request to a node. */

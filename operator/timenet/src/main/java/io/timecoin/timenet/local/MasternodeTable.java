@@ -3,6 +3,7 @@ package io.timecoin.timenet.local;
 import io.timecoin.cli.Table;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
@@ -59,6 +60,8 @@ record MasternodeTable(
             case ContainerState.Running _ when waitsToStop.isPresent() ->
                     "waits to stop " + waitsToStop.get();
             case ContainerState.Running _ when node.ready() -> "ready";
+            case ContainerState.Running _ when node.health() instanceof Health.Starting(String progress) ->
+                    "starting: " + progress;
             case ContainerState.Running _ when node.health().isSlow() -> "not responding";
             case ContainerState.Running _ ->
                     MemberStates.of(Network.of(observed, observed.at()), node)

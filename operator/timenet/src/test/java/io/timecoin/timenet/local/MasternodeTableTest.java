@@ -20,6 +20,12 @@ class MasternodeTableTest {
     }
 
     @Test
+    void aProcessThatRebuildsSaysHowFarItIs() {
+        assertThat(row(new Health.Starting("35 % of the rebuild")))
+                .contains("starting: 35 % of the rebuild");
+    }
+
+    @Test
     void aProcessThatListensAndTimesOutIsNotResponding() {
         assertThat(row(new Health.Unreachable("no answer within 1 s", true)))
                 .contains("not responding");

@@ -3,6 +3,7 @@ package io.timecoin.node.app.command;
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.runtime.ChainMirror;
+import io.timecoin.node.app.runtime.ProgressPrinter;
 import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.error.StoreException;
@@ -61,7 +62,7 @@ public final class ArchiveCommand implements Callable<Integer> {
                                 mirror.setup().copyProof(),
                                 Instant.now(),
                                 keep,
-                                ProgressPrinter.of(spec));
+                                ProgressPrinter.to(spec.commandLine().getErr()));
         // Nobody reads the output of a scheduled run that succeeds.
         if (made.verdict() instanceof CopyVerdict.Unproven unproven) {
             throw StoreException.unprovenBackup(made.directory(), unproven.describe());

@@ -3,6 +3,7 @@ package io.timecoin.node.app.command;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
+import io.timecoin.node.app.runtime.ProgressPrinter;
 import io.timecoin.node.app.runtime.SystemClock;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.masternode.Membership;
@@ -15,6 +16,7 @@ import io.timecoin.node.store.VerifiedItem;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.BackupMark;
+import io.timecoin.node.store.db.StoreMemory;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.verify.CopyVerdict;
 import java.nio.file.Path;
@@ -65,7 +67,13 @@ public abstract class DataCommand implements Callable<Integer> {
     }
 
     ProgressListener progress() {
-        return ProgressPrinter.of(spec);
+        return ProgressPrinter.to(spec.commandLine().getErr());
+    }
+
+    /** Opens the store, which first finishes an interrupted rebuild. */
+    ChainStore open(NodeSetup setup) {
+        return ChainStore.open(
+                setup.config().dataDir(), setup.identity(), StoreMemory.DEFAULT, progress());
     }
 
     /** Prints a line to standard error about a command that succeeds. */
@@ -236,7 +244,7 @@ public abstract class DataCommand implements Callable<Integer> {
     public static final class Verify extends DataCommand {
         @Override
         String execute(NodeSetup setup, Path directory) {
-            try (ChainStore store = ChainStore.open(directory, setup.identity())) {
+            try (ChainStore store = open(setup)) {
                 // The node checks its trusted block at each start, and needs no setting for a
                 // recovery that it has completed.
                 List<RecoveryId> recoveries =
@@ -270,8 +278,10 @@ public abstract class DataCommand implements Callable<Integer> {
     public static final class Rebuild extends DataCommand {
         @Override
         String execute(NodeSetup setup, Path directory) {
-            try (ChainStore store = ChainStore.open(directory, setup.identity())) {
-                store.rebuild(setup.genesis());
+            try (ChainStore store = open(setup)) {
+                if (!store.wasRebuiltAtOpen()) {
+                    store.rebuild(setup.genesis());
+                }
                 return directory + ": rebuilt from its blocks";
             }
         }

@@ -5,11 +5,13 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
+import io.timecoin.node.app.runtime.Node;
 import io.timecoin.node.app.runtime.NodeRunner;
 import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.app.runtime.SystemClock;
 import io.timecoin.node.log.LogConfigurator;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -66,11 +68,13 @@ public final class RunCommand implements Callable<Integer> {
         NodeSetup setup = NodeSetup.read(config);
         CountDownLatch closed = new CountDownLatch(1);
         try {
-            NodeRunner node = NodeRunner.start(setup, new SystemClock());
-            new StopNowMarker(config.dataDir()).delete();
+            NodeRunner node = new NodeRunner(setup, new SystemClock());
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> stop(node, setup, closed), "stop"));
-            node.run();
+            if (node.start()) {
+                new StopNowMarker(config.dataDir()).delete();
+                node.run();
+            }
         } finally {
             closed.countDown();
         }
@@ -95,8 +99,9 @@ public final class RunCommand implements Callable<Integer> {
         }
         NodeConfig config = setup.config();
         try {
-            if (setup.role() == NodeRole.POD) {
-                node.node().drain(DRAIN_QUIET, MAX_DRAIN);
+            Optional<Node> serving = node.node();
+            if (setup.role() == NodeRole.POD && serving.isPresent()) {
+                serving.get().drain(DRAIN_QUIET, MAX_DRAIN);
             }
             node.requestShutdown(config.stopTimeout());
             boolean clean = awaitExit(node, config, closed);

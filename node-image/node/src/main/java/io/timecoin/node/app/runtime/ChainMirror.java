@@ -69,7 +69,7 @@ public record ChainMirror(NodeSetup setup) {
 
     /** Runs the node, and returns its last status. */
     private NodeStatus run(Duration patience) throws IOException, InterruptedException {
-        try (Node node = Node.start(setup, new SystemClock());
+        try (Node node = Node.start(setup, new SystemClock(), () -> false);
                 ExecutorService watcher = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<NodeStatus> last = watcher.submit(() -> watch(node, patience));
             try {

@@ -152,6 +152,7 @@ public final class Backup {
         try {
             StorageFormats.KNOWN.check(directory, database);
             StoreFiles.checkGenesis(directory, database, genesis.hash());
+            StoreFiles.requireNoRebuild(directory, database);
             return database;
         } catch (StoreException e) {
             database.close();

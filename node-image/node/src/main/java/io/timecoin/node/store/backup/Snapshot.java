@@ -65,6 +65,7 @@ public final class Snapshot {
         try (Database source = StoreFiles.openForReading(directory)) {
             StorageFormats.KNOWN.check(directory, source);
             StoreFiles.checkGenesis(directory, source, genesis.hash());
+            StoreFiles.requireNoRebuild(directory, source);
             ChainStore store = ChainStore.wrap(directory, source);
             long head = store.height();
             long wanted = height.orElse(head);

@@ -17,7 +17,7 @@ public enum Column {
     BLOCKS("blocks"),
     /** Height, big-endian, to the commit certificate. */
     CERTIFICATES("certificates"),
-    /** Outpoint in bincode to the UTXO in bincode. */
+    /** Outpoint in bincode to the UTXO in bincode. During a rebuild, also its checkpoint. */
     UTXOS("utxos"),
     /** The key's signing state for the current height and for recoveries, and the end of its abstention. */
     CONSENSUS("consensus"),
@@ -67,7 +67,7 @@ public enum Column {
         return familyName;
     }
 
-    /** Returns the columns that are derived from the blocks and can be rebuilt from them. */
+    /** Returns the columns that are derived from the blocks and can be rebuilt from them, with the coins first. */
     public static List<Column> derived() {
         return List.of(
                 UTXOS,

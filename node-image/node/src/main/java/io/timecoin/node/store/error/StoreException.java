@@ -363,6 +363,15 @@ public final class StoreException extends RuntimeException {
                 "Try again when it has caught up with the chain");
     }
 
+    /** Reports a store that cannot be copied, because its coins are incomplete. */
+    public static StoreException rebuilding(Path directory) {
+        return new StoreException(
+                Reason.IN_USE,
+                directory,
+                "a rebuild of the data is unfinished",
+                "Try again when the node is ready; if it is stopped, start it or run `time-node rebuild`");
+    }
+
     /** Reports a locked store; {@code owner} is the holder's PID, or empty if unknown. */
     public static StoreException inUse(Path directory, String owner) {
         return new StoreException(

@@ -10,6 +10,7 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleConsumer;
 
 /**
  * Indexes block heights by hash, including pruned blocks. Blocks that an older node version stored without this index
@@ -54,8 +55,13 @@ public final class BlockHashIndex {
         return database.rows().get(Column.HASHES, block.bytes()).map(StoreCodec::toHeight);
     }
 
-    /** Indexes the missing blocks. The first run indexes all of them, in about a second per 100,000. */
-    public void indexMissing(long begins, long head) {
+    /**
+     * Indexes the missing blocks. The first run indexes all of them, in about a second per 100,000, and continues after
+     * an interruption.
+     *
+     * @param progress receives the fraction of the heights that are indexed, unless nothing is missing
+     */
+    public void indexMissing(long begins, long head, DoubleConsumer progress) {
         Optional<Bytes> hashed = database.rows().get(Column.META, HASHED);
         if (hashed.equals(Optional.of(range(begins, head)))) {
             return;
@@ -64,13 +70,20 @@ public final class BlockHashIndex {
                 hashed.filter(range -> range.startsWith(StoreCodec.key(begins)))
                         .map(range -> LedgerCodec.after(range.slice(Long.BYTES, range.length())))
                         .orElse(Bytes.EMPTY);
-        database.rows().pages(Column.CERTIFICATES, from, PAGE).forEach(this::index);
+        database.rows()
+                .pages(Column.CERTIFICATES, from, PAGE)
+                .forEach(page -> {
+                    progress.accept(StoreCodec.toHeight(page.getFirst().key()) / (head + 1.0));
+                    index(begins, page);
+                });
         database.write(writes -> putRange(writes, begins, head));
     }
 
-    private void index(List<Database.Row> certificates) {
-        database.write(writes ->
-                certificates.forEach(
-                        row -> put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key())));
+    private void index(long begins, List<Database.Row> certificates) {
+        database.write(writes -> {
+            certificates.forEach(
+                    row -> put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key()));
+            putRange(writes, begins, StoreCodec.toHeight(certificates.getLast().key()));
+        });
     }
 }

@@ -124,7 +124,7 @@ class NodeTest {
                 String address = "127.0.0.1:" + taken.getLocalPort();
                 NodeSetup colliding = node.setup(Map.of(setting, address));
 
-                assertThatThrownBy(() -> Node.start(colliding, new SystemClock()))
+                assertThatThrownBy(() -> Node.start(colliding, new SystemClock(), () -> false))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining(Integer.toString(taken.getLocalPort()))
                         .hasMessageContaining("Stop the program that holds the port");

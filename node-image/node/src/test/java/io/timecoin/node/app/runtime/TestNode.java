@@ -224,7 +224,7 @@ public final class TestNode {
     }
 
     public InetSocketAddress p2pAddress() {
-        return running.orElseThrow().node().p2pAddress();
+        return node().p2pAddress();
     }
 
     public Path configFile() {
@@ -244,7 +244,8 @@ public final class TestNode {
 
     /** Starts the node; {@code flags} override the configuration file. */
     public void start(Map<String, String> flags) throws Exception {
-        NodeRunner node = NodeRunner.start(setup(flags), new SystemClock());
+        NodeRunner node = new NodeRunner(setup(flags), new SystemClock());
+        assertThat(node.start()).isTrue();
         running = Optional.of(node);
         owner =
                 Thread.ofPlatform()
@@ -272,7 +273,7 @@ public final class TestNode {
     }
 
     public int rpcPort() {
-        return running.orElseThrow().node().rpcAddress().getPort();
+        return node().rpcAddress().getPort();
     }
 
     /** Calls a JSON-RPC method. */
@@ -357,14 +358,14 @@ public final class TestNode {
                 () -> status().at("/handshakes/failed").asLong() > 0);
     }
 
-    /** The current or most recent node instance. */
+    /** The current node instance. */
     public Node node() {
-        return running.orElseThrow().node();
+        return running.flatMap(NodeRunner::node).orElseThrow();
     }
 
     /** Waits until the node has restarted itself. */
     public void awaitSuccessorOf(Node before) throws Exception {
-        await(name() + " to begin anew", () -> node() != before);
+        await(name() + " to begin anew", () -> running.flatMap(NodeRunner::node).filter(now -> now != before).isPresent());
     }
 
     private String describe() {

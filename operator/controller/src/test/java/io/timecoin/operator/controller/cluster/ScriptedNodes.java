@@ -224,6 +224,7 @@ final class ScriptedNodes implements AutoCloseable {
                 exchange.getResponseBody().write(body);
             }
             case Health.NotAMasternode _ -> exchange.sendResponseHeaders(404, -1);
+            case Health.Starting _ -> exchange.sendResponseHeaders(503, -1);
             case Health.Unreachable _, Health.NotRunning _ -> {}
         }
         exchange.close();

@@ -19,6 +19,9 @@ final class VersionGate implements Gate {
 
     private static final String NEEDS_CPU = "; give it more CPU, or run fewer nodes on its machine";
 
+    private static final String NEEDS_TIME =
+            "; if that takes longer than rollout.progressDeadline, pause the rollout meanwhile";
+
     /** A node responds within seconds of its start, long before it has synced. */
     private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -88,6 +91,12 @@ final class VersionGate implements Gate {
                                     MessageText.count(instance.restarts(), "restart"),
                                     cause(masternode)));
         }
+        if (masternode.health() instanceof Health.Starting(String progress)) {
+            return slow(
+                    context,
+                    masternode,
+                    "%s is starting: %s%s".formatted(name, progress, NEEDS_TIME));
+        }
         if (masternode.health().isSlow()) {
             return slow(
                     context,
@@ -134,6 +143,7 @@ final class VersionGate implements Gate {
     private static String cause(Masternode masternode) {
         return switch (masternode.health()) {
             case Health.Unreachable(String cause, _) -> cause;
+            case Health.Starting(String progress) -> "it is starting: " + progress;
             case Health.NotAMasternode(String answer) -> answer;
             case Health.NotRunning() -> "not running";
             case Health.Answered _ -> "its last answer is old";

@@ -28,6 +28,13 @@ public sealed interface Health {
     }
 
     /**
+     * The node is live, but has a long step of its start to finish, such as a rebuild of its data.
+     *
+     * @param progress the node's own words, such as {@code 35 % of the rebuild from the blocks}
+     */
+    record Starting(String progress) implements Health {}
+
+    /**
      * The response shows that the process is not a masternode.
      *
      * @param answer a human-readable description, such as {@code GET /status answers HTTP 404}

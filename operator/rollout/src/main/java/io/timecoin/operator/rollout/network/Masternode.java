@@ -176,7 +176,7 @@ public record Masternode(
         return switch (container) {
             case ContainerState.Running() ->
                     switch (health) {
-                        case Health.Answered _, Health.Unreachable _ -> true;
+                        case Health.Answered _, Health.Starting _, Health.Unreachable _ -> true;
                         case Health.NotAMasternode _, Health.NotRunning _ -> false;
                     };
             case ContainerState.Waiting _, ContainerState.Stopped _, ContainerState.Refused _ ->
@@ -196,6 +196,7 @@ public record Masternode(
                             && !answer.takenAt().isBefore(running.startedAt()) ->
                     Optional.of(answer);
             case Health.Answered _,
+                    Health.Starting _,
                     Health.Unreachable _,
                     Health.NotAMasternode _,
                     Health.NotRunning _ ->

@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.operator.rollout.network.CatchUp;
 import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
@@ -164,7 +165,7 @@ record HealthConditions(ReconcileContext context, Network network) {
                                         || rollout.reason() == ConditionReason.PAUSED);
         List<String> down =
                 network.masternodes(one -> network.liveness(one) == NodeLiveness.DOWN).stream()
-                        .map(Masternode::name)
+                        .map(HealthConditions::nameWithProgress)
                         .toList();
         Optional<String> lastCopies = context.input().workloads().lastCopies();
         if (lastCopies.isPresent()) {
@@ -211,6 +212,12 @@ record HealthConditions(ReconcileContext context, Network network) {
                     "down: " + MessageText.abbreviate(down));
         }
         return no(type, ConditionReason.AS_EXPECTED, "no manual action is needed");
+    }
+
+    private static String nameWithProgress(Masternode down) {
+        return down.health() instanceof Health.Starting(String progress)
+                ? "%s (starting: %s)".formatted(down.name(), progress)
+                : down.name();
     }
 
     /** Returns the masternodes that the platform refuses to create, each with the platform's message. */

@@ -189,6 +189,17 @@ class VersionGateTest extends GateFixture {
     }
 
     @Test
+    void quotesTheProgressOfARebuildAndDoesNotBlameTheImageOrTheCpu() {
+        change("gold-0", one -> withHealth(one, new Health.Starting("35 % of the rebuild")));
+        change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
+
+        assertFails(
+                "version: gold-0 is starting: 35 % of the rebuild; if that takes longer than rollout.progressDeadline, pause the rollout meanwhile");
+        assertThat(evaluate().isNotAMasternode()).isFalse();
+    }
+
+    @Test
     void doesNotSuspectTheImageWhileOtherNodesAreSlow() {
         change("gold-0", one -> withHealth(one, new Health.Unreachable("connection refused")));
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));

@@ -1,4 +1,4 @@
-package io.timecoin.node.app.command;
+package io.timecoin.node.app.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ProgressPrinterTest {
     private final List<String> lines = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
-    private final ProgressPrinter progress = new ProgressPrinter(lines::add, nanos::get);
+    private final ProgressPrinter progress = new ProgressPrinter(lines::add, nanos::get, Duration.ofSeconds(3));
 
     private void report(int second, String subject, double done) {
         nanos.set(Duration.ofSeconds(second).toNanos());

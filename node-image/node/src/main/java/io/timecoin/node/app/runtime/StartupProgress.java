@@ -1,0 +1,76 @@
+package io.timecoin.node.app.runtime;
+
+import io.timecoin.node.rpc.RpcServer;
+import io.timecoin.node.rpc.http.HttpServer;
+import io.timecoin.node.store.ProgressListener;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accompanies the steps of a start that take longer as the chain grows, such as a rebuild. From the first report on, the
+ * RPC port answers that the node is live but not ready, and how far it is. A start without such a step opens nothing.
+ */
+final class StartupProgress implements ProgressListener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("node");
+
+    /** A step can take hours, and each new text is a line in the log and a change of the network's status. */
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+
+    private final InetSocketAddress listen;
+    private final BooleanSupplier isStopping;
+    private final ProgressListener printer;
+    private Optional<HttpServer> server = Optional.empty();
+    private String step = "";
+    private volatile String reason = "";
+
+    StartupProgress(InetSocketAddress listen, BooleanSupplier isStopping, LongSupplier nanoTime) {
+        this.listen = listen;
+        this.isStopping = isStopping;
+        this.printer = new ProgressPrinter(this::announce, nanoTime, REPORT_INTERVAL);
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * @throws CancellationException if the node is asked to stop
+     * @throws UncheckedIOException if the RPC port cannot be bound
+     */
+    @Override
+    public void report(String subject, double done) {
+        if (isStopping.getAsBoolean()) {
+            throw new CancellationException("stopped at " + ProgressPrinter.share(subject, done));
+        }
+        if (!subject.equals(step)) {
+            step = subject;
+            announce(ProgressPrinter.share(subject, done));
+        }
+        printer.report(subject, done);
+        if (server.isEmpty()) {
+            try {
+                server = Optional.of(RpcServer.startWaiting(listen, () -> reason));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void announce(String progress) {
+        reason = progress;
+        LOG.info("starting: {}", progress);
+    }
+
+    /** Frees the RPC port. */
+    @Override
+    public void close() {
+        server.ifPresent(HttpServer::close);
+        server = Optional.empty();
+    }
+}
