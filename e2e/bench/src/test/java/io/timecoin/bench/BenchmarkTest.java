@@ -51,7 +51,8 @@ class BenchmarkTest {
                     void measure(BenchSandbox sandbox) throws IOException {
                         Path state = sandbox.context().directories().stateHome();
                         Path node = Files.createDirectories(state.resolve("gold-0"));
-                        for (String file : List.of("node.log", "node.log.1", "key.pem", "000012.log")) {
+                        for (String file :
+                                List.of("node.log", "node.log.1", "key.pem", "000012.log")) {
                             Files.writeString(node.resolve(file), file);
                         }
                         sandbox.setLogsAside();
@@ -66,7 +67,9 @@ class BenchmarkTest {
         assertThat(said).startsWith(KEPT);
         Path kept = Path.of(said.substring(KEPT.length()));
         try (Stream<Path> files = Files.walk(kept)) {
-            assertThat(files.filter(Files::isRegularFile).map(file -> file.getFileName().toString()))
+            assertThat(
+                            files.filter(Files::isRegularFile)
+                                    .map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder("node.log", "node.log.1");
         } finally {
             StateFiles.deleteTree(kept);

@@ -35,16 +35,29 @@ final class MasternodeMetrics {
                         "rules.waiting.for",
                         "Masternodes that have not signalled the next rule set");
         active =
-                new SeriesGauge(registry, "masternodes.active", "Masternodes with a recent heartbeat, by tier", TIER);
+                new SeriesGauge(
+                        registry,
+                        "masternodes.active",
+                        "Masternodes with a recent heartbeat, by tier",
+                        TIER);
         uptime =
-                new SeriesGauge(registry, "masternodes.uptime.ratio",
-                        "Mean uptime from verified heartbeats, by tier", TIER);
+                new SeriesGauge(
+                        registry,
+                        "masternodes.uptime.ratio",
+                        "Mean uptime from verified heartbeats, by tier",
+                        TIER);
         witnesses =
-                new SeriesGauge(registry, "masternodes.witnesses",
-                        "Mean number of witnesses of the newest heartbeat, by tier", TIER);
+                new SeriesGauge(
+                        registry,
+                        "masternodes.witnesses",
+                        "Mean number of witnesses of the newest heartbeat, by tier",
+                        TIER);
         belowUptime =
-                new SeriesGauge(registry, "masternodes.below.uptime",
-                        "Masternodes below the expected uptime, by tier", TIER);
+                new SeriesGauge(
+                        registry,
+                        "masternodes.below.uptime",
+                        "Masternodes below the expected uptime, by tier",
+                        TIER);
     }
 
     void update(NodeStatus status) {
@@ -63,6 +76,8 @@ final class MasternodeMetrics {
             SeriesGauge gauge, List<TierActivity> tiers, ToDoubleFunction<TierActivity> figure) {
         gauge.set(
                 tiers.stream()
-                        .collect(Collectors.toMap(tier -> List.of(tier.tier()), figure::applyAsDouble)));
+                        .collect(
+                                Collectors.toMap(
+                                        tier -> List.of(tier.tier()), figure::applyAsDouble)));
     }
 }

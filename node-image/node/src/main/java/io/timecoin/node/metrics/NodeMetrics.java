@@ -75,7 +75,8 @@ public final class NodeMetrics {
      * @param clock timestamps the arrival of blocks
      * @param blockIntervalSeconds the time between two slots
      */
-    public NodeMetrics(PrometheusMeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
+    public NodeMetrics(
+            PrometheusMeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
         this.clock = clock;
         MetricFactory metrics = new MetricFactory(registry);
         metrics.gauge("block.interval.seconds", "Block interval of the chain")

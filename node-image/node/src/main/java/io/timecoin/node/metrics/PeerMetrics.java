@@ -75,9 +75,14 @@ final class PeerMetrics {
         }
         encrypted = metrics.gauge("peers.encrypted", "Established connections that are encrypted");
         matrix =
-                new SeriesGauge(registry,
+                new SeriesGauge(
+                        registry,
                         "peer.connected",
-                        "1 for each connected peer, with direction, version and encryption", "peer", "direction", "encrypted", "version");
+                        "1 for each connected peer, with direction, version and encryption",
+                        "peer",
+                        "direction",
+                        "encrypted",
+                        "version");
         begun =
                 metrics.counters(
                         "handshakes.begun",

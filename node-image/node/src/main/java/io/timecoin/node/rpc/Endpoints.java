@@ -43,10 +43,12 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
         Endpoint starting =
                 _ ->
                         Response.json(
-                                503,
-                                Json.object()
-                                        .put("error", "the node is starting: " + reason.get())
-                                        .put("starting", reason.get()))
+                                        503,
+                                        Json.object()
+                                                .put(
+                                                        "error",
+                                                        "the node is starting: " + reason.get())
+                                                .put("starting", reason.get()))
                                 // Tells a client that its call had no effect.
                                 .with("Retry-After", "10");
         return List.of(

@@ -60,7 +60,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private boolean wasRebuiltAtOpen;
 
     private ChainStore(
-            Path directory, Database database, StorageFormats formats, ProgressListener progress, Runnable release) {
+            Path directory,
+            Database database,
+            StorageFormats formats,
+            ProgressListener progress,
+            Runnable release) {
         this.directory = directory;
         this.database = database;
         this.rows = database.rows();
@@ -91,7 +95,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * @param progress hears of each step that takes longer as the chain grows; most stores need none. It may throw to
      *     interrupt the step, which then continues when the store is opened again
      */
-    public static ChainStore open(Path directory, StoreIdentity identity, StoreMemory memory, ProgressListener progress) {
+    public static ChainStore open(
+            Path directory, StoreIdentity identity, StoreMemory memory, ProgressListener progress) {
         return open(directory, identity, StorageFormats.KNOWN, memory, progress);
     }
 
@@ -100,7 +105,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private static ChainStore open(
-            Path directory, StoreIdentity identity, StorageFormats formats, StoreMemory memory, ProgressListener progress) {
+            Path directory,
+            StoreIdentity identity,
+            StorageFormats formats,
+            StoreMemory memory,
+            ProgressListener progress) {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         try {
             Database database = StoreFiles.openOrCreate(directory, identity, formats, memory);
@@ -143,7 +152,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Wraps a database that the caller opens and closes. */
     public static ChainStore wrap(Path directory, Database database) {
-        return new ChainStore(directory, database, StorageFormats.KNOWN, ProgressListener.NONE, () -> {});
+        return new ChainStore(
+                directory, database, StorageFormats.KNOWN, ProgressListener.NONE, () -> {});
     }
 
     /** Returns the head, the masternodes and the consensus record, as far as they are stored. */

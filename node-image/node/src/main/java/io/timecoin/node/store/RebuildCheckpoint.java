@@ -32,7 +32,10 @@ record RebuildCheckpoint(long nextHeight, UtxoAccumulator outputs, Bytes nextPag
 
     static Optional<RebuildCheckpoint> read(RowReader rows) {
         return rows.get(
-                Column.UTXOS, KEY, () -> "the checkpoint of the rebuild", RebuildCheckpoint::decode);
+                Column.UTXOS,
+                KEY,
+                () -> "the checkpoint of the rebuild",
+                RebuildCheckpoint::decode);
     }
 
     private static RebuildCheckpoint decode(Bytes image) {
@@ -49,7 +52,11 @@ record RebuildCheckpoint(long nextHeight, UtxoAccumulator outputs, Bytes nextPag
         writes.put(
                 Column.UTXOS,
                 KEY,
-                new BincodeWriter().u64(nextHeight).raw(outputs.toBytes()).bytes(nextPage).toBytes());
+                new BincodeWriter()
+                        .u64(nextHeight)
+                        .raw(outputs.toBytes())
+                        .bytes(nextPage)
+                        .toBytes());
     }
 
     static void delete(RowWriter writes) {

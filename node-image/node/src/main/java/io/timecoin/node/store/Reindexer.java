@@ -59,7 +59,12 @@ final class Reindexer {
     /** A replayed block, with the new membership if the block changes it. */
     private record Step(Block block, List<UtxoChange> changes, Optional<Membership> membership) {}
 
-    Reindexer(Database database, ChainStore store, Genesis genesis, ChainState head, ProgressListener progress) {
+    Reindexer(
+            Database database,
+            ChainStore store,
+            Genesis genesis,
+            ChainState head,
+            ProgressListener progress) {
         this.database = database;
         this.store = store;
         this.genesis = genesis;
@@ -92,8 +97,7 @@ final class Reindexer {
 
     private void check(RebuildCheckpoint from) {
         long last = from.nextHeight() - 1;
-        if (last >= 0
-                && !store.existingCertificate(last).utxo().equals(from.outputs().digest())) {
+        if (last >= 0 && !store.existingCertificate(last).utxo().equals(from.outputs().digest())) {
             throw database.rows()
                     .corrupt("the checkpoint of the rebuild does not match certificate " + last);
         }

@@ -51,7 +51,8 @@ class InterruptedRebuildTest {
             Write.Commit rewarded = chain.next();
             Write.Commit second = chain.next();
             spentLate = second.changes().getFirst().utxo();
-            store.write(List.of(rewarded, second, join(rewarded.changes().getFirst().utxo(), "33")));
+            store.write(
+                    List.of(rewarded, second, join(rewarded.changes().getFirst().utxo(), "33")));
             pay(store, 20);
             store.write(Stream.<Write>generate(chain::next).limit(BATCH).toList());
             pay(store, 2);
@@ -93,7 +94,9 @@ class InterruptedRebuildTest {
         // The first row that 1.4.0 changes, after which it may be killed.
         change(database -> database.clear(Column.UTXOS));
 
-        assertThat(finish()).filteredOn(REPLAY::equals).hasSizeGreaterThan(chain.commits().size() - 1);
+        assertThat(finish())
+                .filteredOn(REPLAY::equals)
+                .hasSizeGreaterThan(chain.commits().size() - 1);
     }
 
     @Test
@@ -122,7 +125,13 @@ class InterruptedRebuildTest {
 
         assertThatThrownBy(() -> Backup.create(directory, copies, chain.proof(), none))
                 .hasMessageContaining("a rebuild of the data is unfinished");
-        assertThatThrownBy(() -> Snapshot.export(directory, copies.resolve("file"), chain.genesis(), OptionalLong.empty(), none))
+        assertThatThrownBy(() ->
+                        Snapshot.export(
+                                directory,
+                                copies.resolve("file"),
+                                chain.genesis(),
+                                OptionalLong.empty(),
+                                none))
                 .hasMessageContaining("a rebuild of the data is unfinished");
     }
 

@@ -60,7 +60,8 @@ record MasternodeTable(
             case ContainerState.Running _ when waitsToStop.isPresent() ->
                     "waits to stop " + waitsToStop.get();
             case ContainerState.Running _ when node.ready() -> "ready";
-            case ContainerState.Running _ when node.health() instanceof Health.Starting(String progress) ->
+            case ContainerState.Running _
+                    when node.health() instanceof Health.Starting(String progress) ->
                     "starting: " + progress;
             case ContainerState.Running _ when node.health().isSlow() -> "not responding";
             case ContainerState.Running _ ->

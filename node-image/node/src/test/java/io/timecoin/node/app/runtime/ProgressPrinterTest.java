@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class ProgressPrinterTest {
     private final List<String> lines = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
-    private final ProgressPrinter progress = new ProgressPrinter(lines::add, nanos::get, Duration.ofSeconds(3));
+    private final ProgressPrinter progress =
+            new ProgressPrinter(lines::add, nanos::get, Duration.ofSeconds(3));
 
     private void report(int second, String subject, double done) {
         nanos.set(Duration.ofSeconds(second).toNanos());

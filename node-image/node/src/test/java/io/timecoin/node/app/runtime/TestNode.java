@@ -365,7 +365,9 @@ public final class TestNode {
 
     /** Waits until the node has restarted itself. */
     public void awaitSuccessorOf(Node before) throws Exception {
-        await(name() + " to begin anew", () -> running.flatMap(NodeRunner::node).filter(now -> now != before).isPresent());
+        await(
+                name() + " to begin anew",
+                () -> running.flatMap(NodeRunner::node).filter(now -> now != before).isPresent());
     }
 
     private String describe() {
