@@ -238,6 +238,48 @@ tests:
               summary: Payments that never become final are accumulating on a masternode's disk
               action: Somebody sends rival spends. Close the P2P port to strangers, and revoke their tokens. Above 117,964 locked payments the voter set is frozen.
               runbook: docs/security.md#what-stopping-payments-costs
+  - name: a disk is reported with the days left, and again when it is almost full
+    interval: 1m
+    input_series:
+      - {series: 'time_node_disk_size_bytes{pod="filling"}', values: 100e9x40}
+      - {series: 'time_node_disk_free_bytes{pod="filling"}', values: 25e9x40}
+      - {series: 'time_node_data_bytes{pod="filling"}', values: 75e9x40}
+      - {series: 'time_node_disk_daily_growth_bytes{pod="filling"}', values: 2e9x40}
+      - {series: 'time_node_disk_size_bytes{pod="slow"}', values: 100e9x40}
+      - {series: 'time_node_disk_free_bytes{pod="slow"}', values: 30e9x40}
+      - {series: 'time_node_data_bytes{pod="slow"}', values: 70e9x40}
+      - {series: 'time_node_disk_daily_growth_bytes{pod="slow"}', values: 2e9x40}
+      - {series: 'time_node_disk_size_bytes{pod="syncing"}', values: 100e9x40}
+      - {series: 'time_node_disk_free_bytes{pod="syncing"}', values: 41e9x40}
+      - {series: 'time_node_data_bytes{pod="syncing"}', values: 59e9x40}
+      - {series: 'time_node_disk_daily_growth_bytes{pod="syncing"}', values: 500e9x40}
+      - {series: 'time_node_disk_size_bytes{pod="full"}', values: 100e9x40}
+      - {series: 'time_node_disk_free_bytes{pod="full"}', values: 9e9x40}
+      - {series: 'time_node_data_bytes{pod="full"}', values: 91e9x40}
+      - {series: 'time_node_disk_daily_growth_bytes{pod="full"}', values: 0x40}
+      - {series: 'time_node_disk_size_bytes{pod="shared"}', values: 1000e9x40}
+      - {series: 'time_node_disk_free_bytes{pod="shared"}', values: 50e9x40}
+      - {series: 'time_node_data_bytes{pod="shared"}', values: 1e9x40}
+      - {series: 'time_node_disk_daily_growth_bytes{pod="shared"}', values: 0x40}
+    alert_rule_test:
+      - {eval_time: 29m, alertname: TimeDiskFillingUp}
+      - eval_time: 31m
+        alertname: TimeDiskFillingUp
+        exp_alerts:
+          - exp_labels: {severity: warning, pod: filling}
+            exp_annotations:
+              summary: A masternode's disk is full within 13 days at the recent rate
+              action: Free up space or enlarge the disk. On Kubernetes, raise storage.size, or set storage.maxSize so that volumes grow automatically.
+              runbook: docs/watch.md#disk-space
+      - {eval_time: 4m, alertname: TimeDiskAlmostFull}
+      - eval_time: 6m
+        alertname: TimeDiskAlmostFull
+        exp_alerts:
+          - exp_labels: {severity: critical, pod: full}
+            exp_annotations:
+              summary: Less than a tenth of a masternode's disk is free
+              action: Free up space or enlarge the disk. On Kubernetes, raise storage.size, or set storage.maxSize so that volumes grow automatically.
+              runbook: docs/watch.md#disk-space
   - name: locks that freeze the seats are reported
     interval: 1m
     input_series:

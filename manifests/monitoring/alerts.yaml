@@ -76,6 +76,28 @@ spec:
             summary: A masternode's event loop lags by more than a second
             action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
             runbook: docs/production.md#sizing-cpu-memory-and-disk
+        - alert: TimeDiskFillingUp
+          # The value is the days left. A node that syncs fills an empty disk quickly, but not for long.
+          expr: >-
+            ceil(time_node_disk_free_bytes / time_node_disk_daily_growth_bytes) <= 14
+            and time_node_disk_free_bytes < 0.4 * time_node_disk_size_bytes
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: A masternode's disk is full within {{ $value }} days at the recent rate
+            action: Free up space or enlarge the disk. On Kubernetes, raise storage.size, or set storage.maxSize so that volumes grow automatically.
+            runbook: docs/watch.md#disk-space
+        - alert: TimeDiskAlmostFull
+          # A tenth of a large shared disk is plenty, as long as it holds 1 GiB and a copy of the node's data.
+          expr: >-
+            time_node_disk_free_bytes < 0.1 * time_node_disk_size_bytes
+            and time_node_disk_free_bytes < clamp_min(time_node_data_bytes, 2 ^ 30)
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: Less than a tenth of a masternode's disk is free
+            action: Free up space or enlarge the disk. On Kubernetes, raise storage.size, or set storage.maxSize so that volumes grow automatically.
+            runbook: docs/watch.md#disk-space
         - alert: TimeLocksAccumulating
           # Half of what a lock report holds, and most of what a recovery does. Final payments alone stay below both.
           expr: time_node_locked_payments > 65536 or time_node_locked_payments_bytes > 12e6

@@ -97,7 +97,8 @@ final class StatusView {
                 shutdown.waiting().stream().map(this::waiting).toList(),
                 rules,
                 seats,
-                joinString());
+                joinString(),
+                Optional.empty());
     }
 
     /** Returns the join string. Its checkpoint is stable for many blocks, so it does not change while being shared. */

@@ -3,14 +3,11 @@ package io.timecoin.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.timecoin.node.finality.api.BusyCause;
-import java.io.File;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Exports metrics of the runtime around the core, such as the event loop and the store. Thread-safe. */
 public final class RuntimeMetrics {
@@ -87,19 +84,6 @@ public final class RuntimeMetrics {
                 "Unix time at which the TLS certificate of the RPC port expires; 0 without TLS",
                 "seconds",
                 () -> expiry.get().map(Instant::getEpochSecond).orElse(0L));
-    }
-
-    /** Exports the size of the data directory. */
-    public void watchData(Path directory) {
-        metrics.functionGauge(
-                "data", "Size of the data directory", "bytes", () -> size(directory.toFile()));
-    }
-
-    /** A file that the store deletes during the scan counts as 0. */
-    private static long size(File file) {
-        return Optional.ofNullable(file.listFiles())
-                .map(files -> Stream.of(files).mapToLong(RuntimeMetrics::size).sum())
-                .orElseGet(file::length);
     }
 
     /** Records the time to finality of a payment submitted to this node. */

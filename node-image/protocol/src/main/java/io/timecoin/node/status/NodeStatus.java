@@ -27,6 +27,7 @@ import java.util.OptionalDouble;
  * @param flappingPeers peers whose connections repeatedly drop within a minute, by address
  * @param waitingToStop masternodes, including this one, that are delaying their shutdown to protect the quorum
  * @param join the {@link JoinString}; empty while no node address is known
+ * @param disk the space on its file system; empty before release 1.5.0
  */
 public record NodeStatus(
         String version,
@@ -53,7 +54,8 @@ public record NodeStatus(
         List<WaitingToStop> waitingToStop,
         Rules rules,
         Seats seats,
-        Optional<String> join) {
+        Optional<String> join,
+        Optional<DiskSpace> disk) {
     /** The tier that a full node reports. */
     public static final String NO_TIER = "None";
 
@@ -71,6 +73,67 @@ public record NodeStatus(
         waitingToStop = List.copyOf(waitingToStop);
         rules = requireNonNullElse(rules, Rules.UNTOLD);
         seats = requireNonNullElse(seats, Seats.UNTOLD);
+    }
+
+    /**
+     * Creates a status without disk space.
+     *
+     * @deprecated Use the canonical constructor.
+     */
+    @Deprecated(since = "1.5.0")
+    public NodeStatus(
+            String version,
+            String commit,
+            String network,
+            int protocolVersion,
+            String nodeId,
+            String name,
+            String tier,
+            Instant startedAt,
+            double uptimeSeconds,
+            boolean synced,
+            Optional<String> halted,
+            long clockOffsetMillis,
+            Readiness readiness,
+            Payments payments,
+            Sync sync,
+            Chain chain,
+            Consensus consensus,
+            Handshakes handshakes,
+            long connectionsLost,
+            List<Peer> peers,
+            List<FlappingPeer> flappingPeers,
+            List<WaitingToStop> waitingToStop,
+            Rules rules,
+            Seats seats,
+            Optional<String> join) {
+        this(
+                version,
+                commit,
+                network,
+                protocolVersion,
+                nodeId,
+                name,
+                tier,
+                startedAt,
+                uptimeSeconds,
+                synced,
+                halted,
+                clockOffsetMillis,
+                readiness,
+                payments,
+                sync,
+                chain,
+                consensus,
+                handshakes,
+                connectionsLost,
+                peers,
+                flappingPeers,
+                waitingToStop,
+                rules,
+                seats,
+                join,
+                Optional.empty());
     }
 
     /** Creates a status for planning and simulating rollouts. Fields that rollouts ignore get defaults. */
@@ -115,6 +178,7 @@ public record NodeStatus(
                 waitingToStop,
                 Rules.UNTOLD,
                 Seats.UNTOLD,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -145,7 +209,39 @@ public record NodeStatus(
                 waitingToStop,
                 rules,
                 other,
-                join);
+                join,
+                disk);
+    }
+
+    /** Returns a copy with this disk space, which the node measures outside its event loop. */
+    public NodeStatus withDisk(DiskSpace measured) {
+        return new NodeStatus(
+                version,
+                commit,
+                network,
+                protocolVersion,
+                nodeId,
+                name,
+                tier,
+                startedAt,
+                uptimeSeconds,
+                synced,
+                halted,
+                clockOffsetMillis,
+                readiness,
+                payments,
+                sync,
+                chain,
+                consensus,
+                handshakes,
+                connectionsLost,
+                peers,
+                flappingPeers,
+                waitingToStop,
+                rules,
+                seats,
+                join,
+                Optional.of(measured));
     }
 
     /** Returns what this node is waiting for, as a sentence fragment, if it is delaying its shutdown. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class StatusCodecTest {
              "handshakes":{"begun":3,"completed":3,"failed":0,"refused":0,"duplicates":0},"connectionsLost":0,
              "peers":[{"nodeId":"bb","name":"gold-1","address":"10.0.0.2:24100","direction":"Outbound","connectedSeconds":9.1,"height":1754,"version":"1.0.0","rttMillis":0.4,"pongs":1,"missedPongs":0}],
              "join":"time-join:testnet/00",
+             "disk":{"totalBytes":9000,"freeBytes":5000,"dataBytes":3000,"bytesPerSecond":2.0,"secondsLeft":2500.0},
              "ofALaterVersion":{"x":1}}
             """;
 
@@ -37,6 +39,7 @@ class StatusCodecTest {
         assertThat(status.consensus().members().getFirst().lastHeartbeat())
                 .contains(Instant.parse("2026-11-01T00:58:29Z"));
         assertThat(status.join()).contains("time-join:testnet/00");
+        assertThat(status.disk()).contains(DiskSpace.of(9000, 5000, 3000, OptionalDouble.of(2)));
         assertThat(status.peers().getFirst().connectedFor()).isEqualTo(Duration.ofMillis(9_100));
     }
 
@@ -75,6 +78,7 @@ class StatusCodecTest {
 
         assertThat(status.peers()).isEmpty();
         assertThat(status.join()).isEmpty();
+        assertThat(status.disk()).isEmpty();
         assertThat(status.waitsToStop()).isEmpty();
         assertThat(status.chain().headTime()).isEmpty();
         assertThat(status.handshakes().completed()).isZero();

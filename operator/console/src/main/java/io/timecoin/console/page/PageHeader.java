@@ -31,6 +31,7 @@ final class PageHeader {
                     Map.entry(ConditionType.DEGRADED, "Degraded"),
                     Map.entry(ConditionType.REWARDS_SPENDABLE, "Rewards are lost"),
                     Map.entry(ConditionType.MONITORED, "Not monitored"),
+                    Map.entry(ConditionType.DISK_SPACE_AVAILABLE, "Low disk space"),
                     Map.entry(ConditionType.BACKED_UP, "No current backup"),
                     Map.entry(ConditionType.MASTERNODES_SPREAD, "Single point of failure"));
 

@@ -32,7 +32,9 @@ final class StatusEvents {
                     EventReason.UNCONFIRMED,
                     EventReason.ENDORSEMENT_MISSING,
                     EventReason.ABSENT_VOTER_SEATED,
-                    EventReason.OBJECT_REFUSED);
+                    EventReason.OBJECT_REFUSED,
+                    EventReason.DISK_FILLING_UP,
+                    EventReason.DISK_ALMOST_FULL);
 
     private StatusEvents() {}
 

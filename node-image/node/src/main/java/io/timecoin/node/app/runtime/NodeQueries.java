@@ -43,6 +43,7 @@ record NodeQueries(
         NodeCore core,
         ChainStore store,
         Housekeeping housekeeping,
+        DiskSampler disk,
         EventLoop loop,
         LoopClock clock,
         Submissions submissions,
@@ -59,7 +60,7 @@ record NodeQueries(
 
     @Override
     public NodeStatus status() throws InterruptedException {
-        return query(() -> core.status(clock.now()));
+        return query(() -> core.status(clock.now())).withDisk(disk.latest());
     }
 
     @Override

@@ -74,6 +74,10 @@ public enum EventReason {
     PEER_FLAPPING("PeerFlapping", true),
     /** Enough masternodes are live again. */
     QUORUM_REGAINED("QuorumRegained", false),
+    /** A masternode's disk will be full soon at the recent rate. */
+    DISK_FILLING_UP("DiskFillingUp", true),
+    /** A masternode's disk has little free space. */
+    DISK_ALMOST_FULL("DiskAlmostFull", true),
     /** The chain advances, but some masternodes do not sign its blocks. */
     MEMBERS_SILENT("MembersSilent", true);
 

@@ -35,6 +35,11 @@ final class ConditionEvaluator {
         results.add(new ScalingCondition(context).evaluate(scaling));
         results.addAll(new SeatConditions(network, context.now()).evaluate());
         HibernationConditions.ofMasternodes(hibernated).ifPresent(results::add);
+        if (!context.input().isHibernated()) {
+            new DiskCondition(network, context.input().previous())
+                    .evaluate()
+                    .ifPresent(results::add);
+        }
         results.add(health.degraded());
         return results;
     }

@@ -93,6 +93,10 @@ public enum ConditionReason {
     DOWN("Down"),
     /** The volumes of a new network are being restored from a backup. */
     RESTORING("Restoring"),
+    /** A masternode's disk will be full soon at the recent rate. */
+    DISK_FILLING_UP("DiskFillingUp"),
+    /** A masternode's disk has little free space. */
+    DISK_ALMOST_FULL("DiskAlmostFull"),
     /** Volumes are being expanded. */
     VOLUMES_GROWING("VolumesGrowing"),
     /** A claim is larger than the spec asks for, and cannot shrink. */

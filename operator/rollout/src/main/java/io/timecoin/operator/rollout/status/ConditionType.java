@@ -27,6 +27,8 @@ public enum ConditionType {
     FAULT_TOLERANT("FaultTolerant"),
     /** The masternodes in {@code spec.hibernate} are hibernated; present only while it lists any. */
     HIBERNATED("Hibernated"),
+    /** No masternode's disk is almost full, or will be soon; absent if none reports its disk. */
+    DISK_SPACE_AVAILABLE("DiskSpaceAvailable"),
     /** Manual action is needed. */
     DEGRADED("Degraded"),
     /** Every volume holds its masternode's data, and has the size and reclaim policy of the spec. */

@@ -16,20 +16,26 @@ public final class UnhealthyConditions {
 
     /**
      * Returns the conditions that name a risk or a passing state rather than a fault. They never make a network unhealthy:
-     * {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up serves its users.
+     * {@code MasternodesSpread} is always False on a single-node cluster, and a chain that catches up or fills its disks
+     * still serves its users.
      */
     public static List<Condition> warnings(TimeNetworkStatus status) {
         return status.conditions().stream().filter(UnhealthyConditions::isWarning).toList();
     }
 
     private static boolean isWarning(Condition condition) {
-        return ConditionType.MASTERNODES_SPREAD.matches(condition)
+        return namesRisk(condition)
                 ? ConditionStatus.FALSE.matches(condition)
                 : ConditionReason.CATCHING_UP.matches(condition);
     }
 
+    private static boolean namesRisk(Condition condition) {
+        return ConditionType.MASTERNODES_SPREAD.matches(condition)
+                || ConditionType.DISK_SPACE_AVAILABLE.matches(condition);
+    }
+
     private static boolean isHealthy(Condition condition) {
-        if (Kstatus.isSummary(condition) || ConditionType.MASTERNODES_SPREAD.matches(condition)) {
+        if (Kstatus.isSummary(condition) || namesRisk(condition)) {
             return true;
         }
         if (ConditionReason.PEER_FLAPPING.matches(condition)) {

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.node.status.DiskSpace;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -261,6 +262,11 @@ public final class FakeNetwork {
     /** Makes the masternode unreachable for the operator, but not for its peers. */
     public void hide(String name, boolean hidden) {
         node(name).hidden = hidden;
+    }
+
+    /** Sets the disk space in a masternode's status. Until then it reports none, like an older release. */
+    public void reportDisk(String name, DiskSpace disk) {
+        node(name).disk = Optional.of(disk);
     }
 
     /** Takes a masternode's host down, or brings it back. Nothing starts on it while it is down. */

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.node.status.DiskSpace;
 import io.timecoin.operator.rollout.network.ContainerState;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ final class FakeNode {
     long heightAtStart;
     long lastSigned;
     long missedSlots;
+    Optional<DiskSpace> disk = Optional.empty();
 
     /** Whether a stranger fails a handshake with it every second. */
     boolean isScanned;

@@ -62,7 +62,9 @@ record FakeObserver(
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
         }
-        return new Health.Answered(withCommit(status(node), node.commit), now, node.instance());
+        NodeStatus status = withCommit(status(node), node.commit);
+        return new Health.Answered(
+                node.disk.map(status::withDisk).orElse(status), now, node.instance());
     }
 
     private NodeStatus status(FakeNode node) {
