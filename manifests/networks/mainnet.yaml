@@ -6,6 +6,8 @@
 # placeholder, so the operator creates no genesis with it. The field cannot change later; without it, rewards pile up on
 # the signing keys in the cluster. The chain starts without coins: see "Fund a new Mainnet" in docs/production.md.
 #
+# Volumes double before they are full, up to maxSize, if their storage class allows expansion.
+#
 # Enable collateralAddress, with an address of a wallet outside the cluster, so that no key in the cluster can spend the
 # collateral of masternodes that you add later (docs/security.md). It cannot be added to an existing pool.
 apiVersion: time-coin.io/v1alpha1
@@ -25,7 +27,7 @@ spec:
       env: [{name: TIME_LOG_FORMAT, value: ecs}]
       rewardAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
       # collateralAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
-      storage: {size: 50Gi, reclaim: Retain}
+      storage: {size: 50Gi, maxSize: 500Gi, reclaim: Retain}
       resources:
         requests: {cpu: 500m, memory: 512Mi}
         limits: {memory: 1Gi}
@@ -35,7 +37,7 @@ spec:
       env: [{name: TIME_LOG_FORMAT, value: ecs}]
       rewardAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
       # collateralAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
-      storage: {size: 50Gi, reclaim: Retain}
+      storage: {size: 50Gi, maxSize: 500Gi, reclaim: Retain}
       resources:
         requests: {cpu: 500m, memory: 512Mi}
         limits: {memory: 1Gi}
@@ -45,7 +47,7 @@ spec:
       env: [{name: TIME_LOG_FORMAT, value: ecs}]
       rewardAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
       # collateralAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
-      storage: {size: 20Gi, reclaim: Retain}
+      storage: {size: 20Gi, maxSize: 500Gi, reclaim: Retain}
       resources:
         requests: {cpu: 250m, memory: 256Mi}
         limits: {memory: 512Mi}

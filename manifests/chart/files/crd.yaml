@@ -1335,6 +1335,14 @@ spec:
                         size: 10Gi
                       description: Persistent volume of each masternode.
                       properties:
+                        maxSize:
+                          description: 'Size up to which the operator doubles a volume
+                            before it is full. It needs a storage class that allows
+                            expansion, and nodes of 1.5.0 or newer. Default: volumes
+                            grow only with size.'
+                          maxLength: 12
+                          pattern: ^[1-9][0-9]{0,9}(Ki|Mi|Gi|Ti|k|M|G|T)?$
+                          type: string
                         reclaim:
                           description: 'Whether volumes and keys are deleted with
                             the network. Default: Delete on Testnet, Retain on Mainnet.'
@@ -1355,6 +1363,12 @@ spec:
                           maxLength: 253
                           type: string
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .maxSize
+                        message: 'maxSize must be at least size: raise it too, or
+                          remove it'
+                        rule: '!has(self.maxSize) || quantity(self.maxSize).compareTo(quantity(self.size))
+                          >= 0'
                     tier:
                       description: 'Tier of the masternodes; Free only on Testnet.
                         None: RPC-only nodes, which follow the chain and serve it,

@@ -154,6 +154,7 @@ class TimeNetworkCheckerTest {
                 "/spec/masternodes/0/collateralAddress ~ TIME1111111111111111111111111111111111 ~ spec.masternodes: collateralAddress begins with TIME0 on Testnet and with TIME1 on Mainnet",
                 "/spec/masternodes/0/collateralAddress ~ TIME0ChangeThisToYourAddressXXXXZHmUky ~ spec.masternodes[0].collateralAddress: nobody has the key of this placeholder: use an address from time-cli wallet addresses",
                 "/spec/masternodes ~ [{name: a, tier: Gold, replicas: 3}, {name: rpc, tier: None, collateralAddress: TIME0111111111111111111111111111111111}] ~ spec.masternodes[1].collateralAddress: tiers None and Free lock no collateral: remove collateralAddress",
+                "/spec/masternodes/0/storage ~ {maxSize: 10G} ~ spec.masternodes[0].storage.maxSize: maxSize must be at least size: raise it too, or remove it",
                 "/spec/masternodes/0/storage ~ {size: 0Gi} ~ spec.masternodes[0].storage.size: \"0Gi\" is not allowed: Size of the volume. A smaller value applies only to new volumes. (form ^[1-9][0-9]{0,9}(Ki|Mi|Gi|Ti|k|M|G|T)?$)",
                 "/spec/masternodes/0/env ~ [{name: TIME_X, secret: {}}] ~ spec.masternodes[0].env[0].secret: unknown field; known here: name, value, valueFrom",
                 "/spec/masternodes/0/env ~ [{name: TIME_X, value: x, valueFrom: {}}] ~ spec.masternodes[0].env[0].valueFrom: a variable has value or valueFrom, not both",

@@ -19,6 +19,7 @@ import io.timecoin.operator.controller.storage.UnboundClaims;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.PlaceholderAddress;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
@@ -52,14 +53,19 @@ record AuxiliaryResources(
                     ConditionReason.CREDENTIALS_MISSING,
                     ConditionReason.FUNDING_SECRET_MISSING);
 
-    /** Reconciles these resources with the spec and returns their conditions. */
-    List<ConditionResult> reconcile(
-            NetworkMembers members, Revisions revisions, StorageClasses classes) {
-        List<ConditionResult> results = new ArrayList<>();
+    /** Expands the volumes, and returns their condition. */
+    ConditionResult reconcileVolumes(StorageClasses classes, Observation observed) {
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
-        volumes.markVolumes();
-        ConditionResult growth = new VolumeExpansion(network, cluster, applier, classes).expand();
-        results.add(volumes.find().or(this::reclaimRefusal).or(this::unboundClaims).orElse(growth));
+        ConditionResult growth =
+                new VolumeExpansion(network, cluster, applier, classes)
+                        .expand(observed.masternodes(), operator.clock().instant());
+        return volumes.find().or(this::reclaimRefusal).or(this::unboundClaims).orElse(growth);
+    }
+
+    /** Reconciles the resources that do not depend on what nodes report, and returns their conditions. */
+    List<ConditionResult> reconcile(NetworkMembers members, Revisions revisions) {
+        List<ConditionResult> results = new ArrayList<>();
+        new VolumeLoss(network, cluster, applier).markVolumes();
         NodeEnvironment.ignored(network).ifPresent(results::add);
         PlaceholderAddress.warning(network.getSpec()).ifPresent(results::add);
         Optional<RevisionContent> stable =

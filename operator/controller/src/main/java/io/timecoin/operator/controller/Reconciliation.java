@@ -27,6 +27,7 @@ import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.controller.storage.Retention;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeClaims;
+import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.JoinedChain;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
@@ -39,6 +40,7 @@ import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -129,11 +131,13 @@ final class Reconciliation {
             return RequeueDelays.RESTORE;
         }
         List<ConditionResult> auxiliary =
-                new ArrayList<>(auxiliary().reconcile(members, revisions, classes));
+                new ArrayList<>(auxiliary().reconcile(members, revisions));
         supporting().applyMonitor(client).ifPresent(auxiliary::add);
         fetchJoinedGenesis(members);
 
-        Decision decision = decide(observe(members), members, auxiliary);
+        Observation observed = observe(members);
+        auxiliary.addFirst(auxiliary().reconcileVolumes(classes, observed));
+        Decision decision = decide(observed, members, auxiliary);
         hasObserved = true;
         if (!store(decision, auxiliary)) {
             return RequeueDelays.IMMEDIATE;
@@ -187,9 +191,19 @@ final class Reconciliation {
     /** Advances the restore and publishes its progress. Returns whether the masternodes must still wait for it. */
     private boolean advanceRestore(BackupRestore restore, NetworkMembers members)
             throws IncidentException {
-        Optional<String> progress =
-                restore.reconcile(statefulSets(members).planned(), operator.ownImage().get());
-        progress.ifPresent(publisher::reportRestore);
+        // The backup may not fit, and a larger storage.size is then the way out.
+        ConditionResult volumes =
+                new VolumeExpansion(network, cluster, applier, classes)
+                        .expand(List.of(), operator.clock().instant());
+        String note = volumes.status() == ConditionStatus.TRUE ? "" : "; " + volumes.message();
+        Optional<String> progress;
+        try {
+            progress =
+                    restore.reconcile(statefulSets(members).planned(), operator.ownImage().get());
+        } catch (IncidentException e) {
+            throw new IncidentException(e.incident().reason(), e.incident().message() + note);
+        }
+        progress.ifPresent(text -> publisher.reportRestore(text + note));
         return progress.isPresent();
     }
 

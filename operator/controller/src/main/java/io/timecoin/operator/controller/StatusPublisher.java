@@ -56,11 +56,13 @@ record StatusPublisher(
         }
         operator.metrics().record(network, previous, decision, now);
         decision.events().forEach(event -> events.emit(event, now));
-        auxiliary.stream()
-                .filter(AuxiliaryResources::needsManualAction)
-                .filter(result -> result.isNewIn(previous))
-                .forEach(
-                        result -> events.emit(result.reason().text(), result.message(), true, now));
+        for (ConditionResult result : auxiliary) {
+            boolean isWarning = AuxiliaryResources.needsManualAction(result);
+            boolean isNews = isWarning || result.reason() == ConditionReason.VOLUMES_GROWING;
+            if (isNews && result.isNewIn(previous)) {
+                events.emit(result.reason().text(), result.message(), isWarning, now);
+            }
+        }
         return true;
     }
 

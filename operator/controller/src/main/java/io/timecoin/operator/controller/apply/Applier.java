@@ -259,14 +259,20 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
                 .getItems();
     }
 
-    /** Requests a volume expansion. */
-    public void expand(PersistentVolumeClaim claim, String size) {
+    /** Requests a volume expansion and adds these annotations, if the claim is still as it was read. */
+    public void expand(PersistentVolumeClaim claim, String size, Map<String, String> annotations) {
         LOG.info("expanding {} to {}", claim.getMetadata().getName(), size);
+        String version = claim.getMetadata().getResourceVersion();
+        Map<String, Object> patch =
+                Map.of(
+                        "metadata",
+                        Map.of(VERSION, version, "annotations", annotations),
+                        "spec",
+                        Map.of("resources", Map.of("requests", Map.of("storage", size))));
         client.resource(claim)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}}"
-                                .formatted(size));
+                        new KubernetesSerialization().asJson(patch));
     }
 
     public void delete(HasMetadata object) {

@@ -1,27 +1,37 @@
 package io.timecoin.operator.controller.storage;
 
-import static java.util.Objects.requireNonNull;
+import static io.timecoin.operator.controller.storage.ClaimSizes.bytes;
+import static io.timecoin.operator.controller.storage.ClaimSizes.capacity;
+import static io.timecoin.operator.controller.storage.ClaimSizes.isSmaller;
+import static io.timecoin.operator.controller.storage.ClaimSizes.requested;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.StorageSpec;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.network.DiskUsage;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.plan.VolumeGrowth;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Expands volumes to the size in the spec, online and without restarting Pods. */
+/** Expands volumes to {@code storage.size}, and towards {@code storage.maxSize} as they fill, without restarting Pods. */
 public final class VolumeExpansion {
-
-    private static final String STORAGE = "storage";
 
     /** HTTP status for a change that is well-formed but invalid. */
     private static final int UNPROCESSABLE = 422;
@@ -33,6 +43,7 @@ public final class VolumeExpansion {
     private final List<String> refused = new ArrayList<>();
     private final List<String> growing = new ArrayList<>();
     private final List<String> larger = new ArrayList<>();
+    private final List<String> withheld = new ArrayList<>();
 
     public VolumeExpansion(
             TimeNetwork network, ClusterView cluster, Applier applier, StorageClasses classes) {
@@ -42,21 +53,37 @@ public final class VolumeExpansion {
         this.classes = classes;
     }
 
-    /** Requests any missing expansion, and returns whether every volume has its desired size, as a condition. */
-    public ConditionResult expand() {
+    /**
+     * Requests any missing expansion, and returns whether every volume has its desired size, as a condition.
+     *
+     * @param running the masternodes, whose reports decide on automatic growth
+     */
+    public ConditionResult expand(List<Masternode> running, Instant now) {
+        Map<String, DiskUsage> disks = new HashMap<>();
+        for (Masternode masternode : running) {
+            masternode
+                    .status()
+                    .flatMap(DiskUsage::of)
+                    .ifPresent(disk -> disks.put(cluster.names().claim(masternode.name()), disk));
+        }
         VolumeClaims claims = new VolumeClaims(network, cluster, classes);
         List<PersistentVolumeClaim> all = cluster.all(PersistentVolumeClaim.class);
         for (PersistentVolumeClaim claim : all) {
+            Optional<DiskUsage> disk = Optional.ofNullable(disks.get(nameOf(claim)));
             Labels.find(claim, Labels.POOL)
                     .flatMap(claims::find)
-                    .ifPresent(storage -> expand(claim, storage.size()));
+                    .ifPresent(storage -> expand(claim, storage, disk, now));
         }
+        return condition(all.size());
+    }
+
+    private ConditionResult condition(int volumes) {
         if (!refused.isEmpty()) {
             return ConditionResult.no(
                     ConditionType.VOLUMES_MATCH,
                     ConditionReason.VOLUME_GROWTH_REFUSED,
                     MessageText.abbreviate(refused)
-                            + "; revert storage.size, set allowVolumeExpansion on the class, or add a pool with another class and shrink this one");
+                            + "; revert storage.size or storage.maxSize, set allowVolumeExpansion on the class, or add a pool with another class and shrink this one");
         }
         if (growing.isEmpty() && !larger.isEmpty()) {
             return ConditionResult.no(
@@ -65,39 +92,85 @@ public final class VolumeExpansion {
                     MessageText.abbreviate(larger)
                             + "; a volume cannot shrink, so only new ones get the smaller size");
         }
+        String notes = withheld.isEmpty() ? "" : "; " + MessageText.abbreviate(withheld);
         return growing.isEmpty()
                 ? ConditionResult.yes(
                         ConditionType.VOLUMES_MATCH,
                         ConditionReason.AS_EXPECTED,
-                        MessageText.count(all.size(), "volume") + " as large as the spec asks for")
+                        MessageText.count(volumes, "volume")
+                                + " as large as the spec asks for"
+                                + notes)
                 : ConditionResult.no(
                         ConditionType.VOLUMES_MATCH,
                         ConditionReason.VOLUMES_GROWING,
                         MessageText.abbreviate(growing));
     }
 
-    private void expand(PersistentVolumeClaim claim, String size) {
-        Quantity wanted = new Quantity(size);
-        String measured =
-                "%s has %s, wants %s"
-                        .formatted(claim.getMetadata().getName(), capacity(claim), size);
-        if (isSmaller(requested(claim), wanted) && !isBound(claim)) {
-            growing.add(measured + " as soon as it is bound");
-        } else if (isSmaller(requested(claim), wanted)) {
-            requestExpansion(claim, size)
-                    .ifPresentOrElse(
-                            why -> refused.add(measured + ": " + why), () -> growing.add(measured));
+    private void expand(
+            PersistentVolumeClaim claim,
+            StorageSpec storage,
+            Optional<DiskUsage> disk,
+            Instant now) {
+        Quantity size = new Quantity(storage.size());
+        Optional<Quantity> max = Optional.ofNullable(storage.maxSize()).map(Quantity::new);
+        Quantity requested = requested(claim);
+        boolean mayBeLarger =
+                Labels.findAnnotation(claim, Labels.GROWN_AT).isPresent()
+                        || max.filter(limit -> !isSmaller(limit, requested)).isPresent();
+        Quantity wanted = mayBeLarger && isSmaller(size, requested) ? requested : size;
+        if (isSmaller(requested, wanted) && !isBound(claim)) {
+            growing.add(describe(claim, wanted) + " as soon as it is bound");
+        } else if (isSmaller(requested, wanted)) {
+            request(claim, wanted, Map.of());
         } else if (isSmaller(capacity(claim), wanted)) {
-            growing.add(measured);
-        } else if (isSmaller(wanted, requested(claim))) {
-            larger.add(
-                    "%s asks for %s, the spec for %s"
-                            .formatted(claim.getMetadata().getName(), requested(claim), size));
+            growing.add(describe(claim, wanted));
+        } else if (isSmaller(wanted, requested)) {
+            larger.add("%s asks for %s, the spec for %s".formatted(nameOf(claim), requested, size));
+        } else if (max.isPresent() && disk.isPresent() && !claim.isMarkedForDeletion()) {
+            growIfDue(claim, max.get(), disk.get(), now);
         }
     }
 
+    private void growIfDue(PersistentVolumeClaim claim, Quantity max, DiskUsage disk, Instant now) {
+        VolumeGrowth.Volume volume =
+                new VolumeGrowth.Volume(bytes(capacity(claim)), bytes(max), grownAt(claim));
+        switch (volume.decide(disk, now)) {
+            case VolumeGrowth.NotDue() -> {}
+            case VolumeGrowth.Withheld(String reason) -> withheld.add(nameOf(claim) + " " + reason);
+            case VolumeGrowth.Grow(long bytes) ->
+                    request(
+                            claim,
+                            ClaimSizes.of(bytes),
+                            Map.of(
+                                    Labels.GROWN_AT,
+                                    now.truncatedTo(ChronoUnit.SECONDS).toString()));
+        }
+    }
+
+    /** An annotation that somebody has garbled still shows that the claim has grown. */
+    private static Optional<Instant> grownAt(PersistentVolumeClaim claim) {
+        try {
+            return Labels.findAnnotation(claim, Labels.GROWN_AT).map(Instant::parse);
+        } catch (DateTimeParseException _) {
+            return Optional.of(Instant.EPOCH);
+        }
+    }
+
+    private void request(
+            PersistentVolumeClaim claim, Quantity size, Map<String, String> annotations) {
+        String measured = describe(claim, size);
+        requestExpansion(claim, size, annotations)
+                .ifPresentOrElse(
+                        why -> refused.add(measured + ": " + why), () -> growing.add(measured));
+    }
+
+    private static String describe(PersistentVolumeClaim claim, Quantity wanted) {
+        return "%s has %s, wants %s".formatted(nameOf(claim), capacity(claim), wanted);
+    }
+
     /** Requests the size, and returns the reason if that is refused. */
-    private Optional<String> requestExpansion(PersistentVolumeClaim claim, String size) {
+    private Optional<String> requestExpansion(
+            PersistentVolumeClaim claim, Quantity size, Map<String, String> annotations) {
         String storageClass = claim.getSpec().getStorageClassName();
         if (classes.forbidsExpansion(storageClass)) {
             return Optional.of(
@@ -108,9 +181,13 @@ public final class VolumeExpansion {
                                             : "storage class " + storageClass));
         }
         try {
-            applier.expand(claim, size);
+            applier.expand(claim, size.toString(), annotations);
             return Optional.empty();
         } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                // The cached claim was out of date. Its update triggers the next reconcile.
+                return Optional.empty();
+            }
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN && e.getCode() != UNPROCESSABLE) {
                 throw e;
             }
@@ -123,21 +200,7 @@ public final class VolumeExpansion {
         return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
     }
 
-    private static Quantity requested(PersistentVolumeClaim claim) {
-        return requireNonNull(
-                claim.getSpec().getResources().getRequests().get(STORAGE),
-                "a claim asks for storage");
-    }
-
-    /** Returns the claim's capacity, or its request until it is bound. */
-    private static Quantity capacity(PersistentVolumeClaim claim) {
-        return Optional.ofNullable(claim.getStatus())
-                .map(status -> status.getCapacity())
-                .map(capacity -> capacity.get(STORAGE))
-                .orElseGet(() -> requested(claim));
-    }
-
-    private static boolean isSmaller(Quantity one, Quantity other) {
-        return one.getNumericalAmount().compareTo(other.getNumericalAmount()) < 0;
+    private static String nameOf(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getName();
     }
 }

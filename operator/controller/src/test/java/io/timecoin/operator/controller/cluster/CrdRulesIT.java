@@ -38,6 +38,7 @@ class CrdRulesIT {
     /** Format: original text ~ rejected replacement ~ message ~ accepted replacement. */
     private static final List<String> REFUSED =
             List.of(
+                    "size: 10Gi ~ size: 10Gi, maxSize: 10G ~ maxSize must be at least size ~ size: 10Gi, maxSize: 10240Mi",
                     "tier: Bronze ~ tier: None ~ not counting tier None ~ tier: Silver",
                     "rollout: {canary: 0} ~ inheritedMetadata: {labels: {time-coin.io/network: a}} ~ each label needs a valid key ~ inheritedMetadata: {labels: {example.com/team: a}}",
                     "rollout: {canary: 0} ~ inheritedMetadata: {annotations: {cost center: a}} ~ each annotation needs a valid key ~ inheritedMetadata: {annotations: {cost-center: a b}}",

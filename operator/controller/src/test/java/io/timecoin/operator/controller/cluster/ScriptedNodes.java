@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.status.DiskSpace;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.ScriptedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -163,6 +164,10 @@ final class ScriptedNodes implements AutoCloseable {
     /** Takes a masternode's host down, or brings it back. */
     synchronized void breakHost(String name, boolean broken) {
         network.breakHost(name, broken);
+    }
+
+    synchronized void reportDisk(String name, DiskSpace disk) {
+        network.reportDisk(name, disk);
     }
 
     synchronized void stop(String name) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.node.status.DiskSpace;
 import io.timecoin.operator.rollout.simulation.Behaviour;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class StorageIT {
+    private static final long GIB = 1L << 30;
     private static final String CLASSES =
             """
             apiVersion: storage.k8s.io/v1
@@ -77,6 +81,41 @@ class StorageIT {
             assertThat(cluster.podIds()).isEqualTo(pods);
             assertThat(cluster.status().history()).hasSize(1);
         }
+
+        @Test
+        @Order(3)
+        void onlyAVolumeThatIsItselfShortOfSpaceGrowsUpToTheLimit() {
+            List<String> pods = cluster.podIds();
+            cluster.apply(withStorage("{size: 2Gi, storageClassName: growing}"), Behaviour.GOOD);
+            cluster.nodes.reportDisk("gold-0", almostFull(2 * GIB));
+            cluster.nodes.reportDisk("gold-1", almostFull(9 * GIB));
+            assertThat(cluster.awaitCondition("DiskSpaceAvailable", "DiskAlmostFull").getStatus())
+                    .isEqualTo("False");
+
+            cluster.apply(
+                    withStorage("{size: 2Gi, maxSize: 3Gi, storageClassName: growing}"),
+                    Behaviour.GOOD);
+
+            cluster.awaitTrue("3Gi", () -> size(cluster, "data-testnet-gold-0-0").equals("3Gi"));
+            assertThat(cluster.awaitCondition("VolumesMatch", "AsExpected").getMessage())
+                    .contains("data-testnet-gold-1-0 does not grow, because its file system");
+            assertThat(size(cluster, "data-testnet-gold-1-0")).isEqualTo("2Gi");
+            assertThat(cluster.podIds()).isEqualTo(pods);
+            cluster.awaitEvents("DiskAlmostFull", "VolumesGrowing");
+
+            cluster.apply(withStorage("{size: 2Gi, storageClassName: growing}"), Behaviour.GOOD);
+            cluster.await(
+                    "content with the grown claim",
+                    status ->
+                            ConditionType.VOLUMES_MATCH
+                                    .findIn(status)
+                                    .filter(match -> match.getMessage().endsWith("spec asks for"))
+                                    .isPresent());
+        }
+
+        private static DiskSpace almostFull(long total) {
+            return DiskSpace.of(total, total / 20, GIB, OptionalDouble.empty());
+        }
     }
 
     @Test
@@ -101,6 +140,28 @@ class StorageIT {
             cluster.apply(withStorage("{size: 500Mi, storageClassName: fixed}"), Behaviour.GOOD);
             assertThat(cluster.awaitCondition("VolumesMatch", "VolumesLarger").getMessage())
                     .contains("data-testnet-gold-0-0 asks for 1Gi, the spec for 500Mi");
+        }
+    }
+
+    @Test
+    void aVolumeThatIsBeingRestoredExpands(ApiServer.Running server) {
+        String join =
+                "join: {genesisHash: %1$s, trusted: {height: 3, hash: %1$s}}"
+                        .formatted("ab".repeat(32));
+        String restoring =
+                withStorage("{size: 1Gi, storageClassName: growing}")
+                                .replace("blockInterval: 1s", join)
+                        + "  peers: [{address: 'seed.example:24100'}]\n"
+                        + "  restore: {claimName: backups, rewind: false}\n";
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.createClaim("backups");
+            cluster.apply(restoring, Behaviour.GOOD);
+            BackupIT.awaitJob(cluster, "gold-0");
+
+            cluster.apply(restoring.replace("size: 1Gi", "size: 2Gi"), Behaviour.GOOD);
+
+            cluster.awaitTrue("2Gi", () -> "2Gi".equals(size(cluster, "data-testnet-gold-0-0")));
+            assertThat(cluster.all(StatefulSet.class)).isEmpty();
         }
     }
 

@@ -57,6 +57,9 @@ public final class Labels {
     /** Annotation of a StatefulSet and of its claim: an id that the two share until the volume is replaced. */
     public static final String VOLUME = "time-coin.io/volume";
 
+    /** Annotation of a claim: when the operator last expanded it towards {@code storage.maxSize}. */
+    public static final String GROWN_AT = "time-coin.io/grown-at";
+
     /** Annotation of a Pod: hash of the endorsements and accepted recoveries, set when they change while it runs. */
     public static final String CONSENTS = "time-coin.io/consents";
 
