@@ -104,7 +104,7 @@ class TimeNetworkCodecTest {
                 TimeNetworkStatus.builder()
                         .observedGeneration(7L)
                         .phase(Phase.ROLLING_OUT)
-                        .chain(new ChainStatus(1754, "9f", NOON, NOON, 4, 3, null, 0))
+                        .chain(ChainStatus.ofHead(1754, "9f", NOON, NOON, 4, 3, null, 0))
                         .rollout(rollout().build())
                         .build());
         return network;

@@ -7,6 +7,7 @@ import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -165,7 +166,8 @@ public final class StandbyCosts implements NetworkObserver {
                         before.deposits(),
                         all,
                         before.departing(),
-                        before.unseated());
+                        before.unseated(),
+                        Branch.ORIGINAL);
         standbys.forEach(node -> node.disk().restore(voters.getFirst().disk()));
         network.nodes().forEach(node -> node.disk().overrideMembership(after));
     }

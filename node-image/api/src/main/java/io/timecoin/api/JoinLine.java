@@ -68,7 +68,12 @@ public record JoinLine(
                 check(RECOVERY_ID.matcher(record).matches(), record, "a whole recovery ID"));
     }
 
-    /** Creates the join string of a chain that was never recovered. */
+    /**
+     * Creates the join string of a chain that was never recovered.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public JoinLine(
             String network, String genesisHash, long height, String hash, List<String> addresses) {
         this(network, genesisHash, height, hash, addresses, List.of());

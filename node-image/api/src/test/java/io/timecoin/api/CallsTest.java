@@ -73,7 +73,8 @@ class CallsTest {
 
         assertThat(page.cursor()).contains(new WalletCalls.Cursor(7, 2));
         assertThat(page.transfers().getFirst().received())
-                .containsExactly(new WalletCalls.Received(OWNER, 0, HUNDRED_TIME));
+                .containsExactly(
+                        new WalletCalls.Received(OWNER, 0, HUNDRED_TIME, Optional.empty()));
         assertThat(
                         example(WalletCalls.outputs(List.of(OWNER), Optional.empty()))
                                 .getFirst()

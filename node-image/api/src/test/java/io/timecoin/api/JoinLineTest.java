@@ -16,13 +16,19 @@ class JoinLineTest {
     private static final String TEXT =
             "time-join:testnet/" + GENESIS + "/120000/" + BLOCK + "/seed.example:24100";
     private static final JoinLine LINE =
-            new JoinLine("testnet", GENESIS, 120_000, BLOCK, List.of("seed.example:24100"));
+            new JoinLine(
+                    "testnet", GENESIS, 120_000, BLOCK, List.of("seed.example:24100"), List.of());
 
     @Test
     void itIsOneTextThatAShellLeavesAsItIs() {
         JoinLine several =
                 new JoinLine(
-                        "mainnet", GENESIS, 0, GENESIS, List.of("[2001:db8::1]:24000", "b:24001"));
+                        "mainnet",
+                        GENESIS,
+                        0,
+                        GENESIS,
+                        List.of("[2001:db8::1]:24000", "b:24001"),
+                        List.of());
 
         assertThat(LINE).hasToString(TEXT);
         assertThat(several.toString())

@@ -49,7 +49,12 @@ public record Wallet(
         orders = List.copyOf(orders);
     }
 
-    /** Creates a wallet without orders. */
+    /**
+     * Creates a wallet without orders.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public Wallet(
             NetworkType network,
             Hash chainId,
@@ -61,7 +66,12 @@ public record Wallet(
         this(network, chainId, mnemonic, derived, imported, pending, book, List.of());
     }
 
-    /** Creates a wallet with an empty address book and no orders. */
+    /**
+     * Creates a wallet with an empty address book and no orders.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public Wallet(
             NetworkType network,
             Hash chainId,
@@ -74,7 +84,8 @@ public record Wallet(
 
     /** Creates a wallet with one address. */
     public static Wallet create(NetworkType network, Hash chainId, Mnemonic mnemonic) {
-        return new Wallet(network, chainId, mnemonic, 1, List.of(), List.of());
+        return new Wallet(
+                network, chainId, mnemonic, 1, List.of(), List.of(), AddressBook.EMPTY, List.of());
     }
 
     /** Returns every key by address: the derived ones in order, then the imported ones. */

@@ -322,7 +322,8 @@ class ConsoleTest {
     }
 
     private static MemberStatus member(String name, String revision) {
-        return new MemberStatus(name, "gold", null, null, "1.0.0", revision, true, 7, 2, null, 7);
+        return new MemberStatus(
+                name, "gold", null, null, "1.0.0", revision, true, 7, 2, null, 7, null, null, null);
     }
 
     @Test

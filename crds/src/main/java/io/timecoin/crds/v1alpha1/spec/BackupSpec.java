@@ -35,7 +35,12 @@ public record BackupSpec(
         keep = requireNonNullElse(keep, 7);
     }
 
-    /** Creates a spec for backups that stay on the claim. */
+    /**
+     * Creates a spec for backups that stay on the claim.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public BackupSpec(String schedule, String claimName, Integer keep) {
         this(schedule, claimName, keep, null);
     }

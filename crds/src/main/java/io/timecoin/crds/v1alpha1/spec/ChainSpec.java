@@ -125,7 +125,12 @@ public record ChainSpec(
         allocations = allocations == null ? List.of() : List.copyOf(allocations);
     }
 
-    /** Creates the spec of a new chain, without {@code join}. */
+    /**
+     * Creates the spec of a new chain, without {@code join}.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ChainSpec(
             ChainNetwork network,
             TimeSpan blockInterval,

@@ -47,7 +47,12 @@ public record ConsoleSpec(
         tolerations = tolerations == null ? null : List.copyOf(tolerations);
     }
 
-    /** Creates a console whose Pod follows the first pool. */
+    /**
+     * Creates a console whose Pod follows the first pool.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ConsoleSpec(boolean enabled, List<String> hosts) {
         this(enabled, hosts, null, null, null);
     }

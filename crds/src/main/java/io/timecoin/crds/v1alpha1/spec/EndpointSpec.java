@@ -24,7 +24,12 @@ public record EndpointSpec(
         service = requireNonNullElse(service, ServiceSpec.DEFAULT);
     }
 
-    /** Creates an endpoint without TLS. */
+    /**
+     * Creates an endpoint without TLS.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public EndpointSpec(ServiceSpec service) {
         this(service, null);
     }

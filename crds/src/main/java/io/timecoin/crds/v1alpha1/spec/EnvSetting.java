@@ -36,7 +36,12 @@ public record EnvSetting(
         value = requireNonNullElse(value, "");
     }
 
-    /** Creates a setting with a literal value. */
+    /**
+     * Creates a setting with a literal value.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public EnvSetting(String name, String value) {
         this(name, value, null);
     }

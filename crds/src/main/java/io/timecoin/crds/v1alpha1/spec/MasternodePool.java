@@ -155,7 +155,12 @@ public record MasternodePool(
         initContainers = initContainers == null ? List.of() : List.copyOf(initContainers);
     }
 
-    /** Creates a pool whose collateral the funding key owns. */
+    /**
+     * Creates a pool whose collateral the funding key owns.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public MasternodePool(
             String name,
             Tier tier,
@@ -203,7 +208,12 @@ public record MasternodePool(
                 null);
     }
 
-    /** Creates a pool without a custom security context, envFrom, service account, volumes or init containers. */
+    /**
+     * Creates a pool without a custom security context, envFrom, service account, volumes or init containers.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public MasternodePool(
             String name,
             Tier tier,

@@ -31,7 +31,12 @@ public record MonitoringSpec(
                         : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
 
-    /** Creates a spec without additional labels. */
+    /**
+     * Creates a spec without additional labels.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public MonitoringSpec(boolean serviceMonitor) {
         this(serviceMonitor, Map.of());
     }

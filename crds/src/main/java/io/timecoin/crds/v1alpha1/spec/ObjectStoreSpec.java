@@ -54,7 +54,12 @@ public record ObjectStoreSpec(
         requireNonNull(url, "objectStore.url");
     }
 
-    /** Creates a spec with the default style of URLs, and no proxy. */
+    /**
+     * Creates a spec with the default style of URLs, and no proxy.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ObjectStoreSpec(
             String url,
             @Nullable String endpoint,

@@ -108,7 +108,12 @@ public record RolloutSpec(
         promotion = requireNonNullElse(promotion, Promotion.AUTOMATIC);
     }
 
-    /** Creates a spec without a soak time and with automatic promotion. */
+    /**
+     * Creates a spec without a soak time and with automatic promotion.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutSpec(
             RolloutStrategy strategy,
             MaxUnavailable maxUnavailable,
@@ -137,7 +142,12 @@ public record RolloutSpec(
                 Promotion.AUTOMATIC);
     }
 
-    /** Creates a spec without a maintenance window or soak time, and with automatic promotion. */
+    /**
+     * Creates a spec without a maintenance window or soak time, and with automatic promotion.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutSpec(
             RolloutStrategy strategy,
             MaxUnavailable maxUnavailable,

@@ -181,7 +181,12 @@ public record TimeNetworkSpec(
         endorse = endorse == null ? List.of() : List.copyOf(endorse);
     }
 
-    /** Creates a spec without {@code inheritedMetadata}. */
+    /**
+     * Creates a spec without {@code inheritedMetadata}.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public TimeNetworkSpec(
             String image,
             ImagePullPolicy imagePullPolicy,
@@ -225,7 +230,12 @@ public record TimeNetworkSpec(
                 null);
     }
 
-    /** Creates a spec that also omits {@code endorse}, {@code deregistered} and {@code recovery}. */
+    /**
+     * Creates a spec that also omits {@code endorse}, {@code deregistered} and {@code recovery}.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public TimeNetworkSpec(
             String image,
             ImagePullPolicy imagePullPolicy,
@@ -265,7 +275,12 @@ public record TimeNetworkSpec(
                 null);
     }
 
-    /** Creates a spec that also omits hibernation, backup, restore and the console. */
+    /**
+     * Creates a spec that also omits hibernation, backup, restore and the console.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public TimeNetworkSpec(
             String image,
             ImagePullPolicy imagePullPolicy,

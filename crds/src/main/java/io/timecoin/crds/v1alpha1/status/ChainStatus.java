@@ -47,7 +47,12 @@ public record ChainStatus(
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
     }
 
-    /** Creates the status of a chain that is not catching up. */
+    /**
+     * Creates the status of a chain that is not catching up.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ChainStatus(
             long height,
             @Nullable String headHash,
@@ -83,7 +88,12 @@ public record ChainStatus(
                 null);
     }
 
-    /** Creates the status of a chain without seats. */
+    /**
+     * Creates the status of a chain without seats.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ChainStatus(
             long height,
             @Nullable String headHash,
@@ -116,7 +126,12 @@ public record ChainStatus(
                 null);
     }
 
-    /** Creates a status without masternodes, rules or seats. */
+    /**
+     * Creates a status without masternodes, rules or seats.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ChainStatus(
             long height,
             @Nullable String headHash,
@@ -210,7 +225,12 @@ public record ChainStatus(
                 catchUp);
     }
 
-    /** Creates a status without a join string, masternodes, rules or seats. */
+    /**
+     * Creates a status without a join string, masternodes, rules or seats.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public ChainStatus(
             long height,
             @Nullable String headHash,
@@ -229,6 +249,35 @@ public record ChainStatus(
                 quorum,
                 quorumLostSince,
                 missedSlots,
+                null);
+    }
+
+    /** Returns the status of a head and its quorum. The {@code with} methods add the join string, rules and seats. */
+    public static ChainStatus ofHead(
+            long height,
+            @Nullable String headHash,
+            @Nullable Instant lastBlockTime,
+            @Nullable Instant advancedAt,
+            int members,
+            int quorum,
+            @Nullable Instant quorumLostSince,
+            long missedSlots) {
+        return new ChainStatus(
+                height,
+                headHash,
+                lastBlockTime,
+                advancedAt,
+                members,
+                quorum,
+                quorumLostSince,
+                missedSlots,
+                null,
+                0,
+                0,
+                List.of(),
+                null,
+                0,
+                null,
                 null);
     }
 }

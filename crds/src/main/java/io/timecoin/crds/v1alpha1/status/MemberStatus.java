@@ -38,7 +38,12 @@ public record MemberStatus(
         requireNonNull(pool, "status.members.pool");
     }
 
-    /** Creates a status without a commit or template. */
+    /**
+     * Creates a status without a commit or template.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public MemberStatus(
             String pod,
             String pool,
@@ -69,7 +74,12 @@ public record MemberStatus(
                 null);
     }
 
-    /** Creates a status without a state. */
+    /**
+     * Creates a status without a state.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public MemberStatus(
             String pod,
             String pool,

@@ -32,7 +32,12 @@ public record RolloutRecord(
         requireNonNull(outcome, "status.history.outcome");
     }
 
-    /** Creates a record for an image whose supported rule sets are unknown. */
+    /**
+     * Creates a record for an image whose supported rule sets are unknown.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutRecord(
             String revision,
             String image,

@@ -103,7 +103,12 @@ public record RolloutStatus(
         lostMasternodes = lostMasternodes == null ? List.of() : List.copyOf(lostMasternodes);
     }
 
-    /** A rollout as operators before 1.5.0 record it. */
+    /**
+     * A rollout as operators before 1.5.0 record it.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutStatus(
             String revision,
             String image,
@@ -177,7 +182,12 @@ public record RolloutStatus(
                 null);
     }
 
-    /** A rollout without lost masternodes or restart requests. */
+    /**
+     * A rollout without lost masternodes or restart requests.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutStatus(
             String revision,
             String image,
@@ -248,7 +258,12 @@ public record RolloutStatus(
                 null);
     }
 
-    /** A rollout without changes, a preflight or an abort. */
+    /**
+     * A rollout without changes, a preflight or an abort.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutStatus(
             String revision,
             String image,
@@ -310,7 +325,12 @@ public record RolloutStatus(
                 List.of());
     }
 
-    /** A rollout without gate results or a hold. */
+    /**
+     * A rollout without gate results or a hold.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public RolloutStatus(
             String revision,
             String image,

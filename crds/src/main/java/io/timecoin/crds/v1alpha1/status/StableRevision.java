@@ -24,7 +24,12 @@ public record StableRevision(
         fields = fields == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(fields));
     }
 
-    /** Creates a revision whose fields are unknown. */
+    /**
+     * Creates a revision whose fields are unknown.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public StableRevision(String revision, String image) {
         this(revision, image, Map.of());
     }

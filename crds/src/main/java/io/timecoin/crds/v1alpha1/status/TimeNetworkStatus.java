@@ -47,7 +47,12 @@ public record TimeNetworkStatus(
         @JsonPropertyDescription(
                         "Unspent collateral that a pool's collateralAddress owns, also after its masternode or pool is removed. Lists at most 100 outputs, released ones first.")
                 List<CollateralStatus> collateral) {
-    /** Creates a status without collateral. */
+    /**
+     * Creates a status without collateral.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public TimeNetworkStatus(
             @Nullable Long observedGeneration,
             @Nullable Phase phase,
@@ -91,7 +96,12 @@ public record TimeNetworkStatus(
                 List.of());
     }
 
-    /** Creates a status without hibernation, repair or a pending change. */
+    /**
+     * Creates a status without hibernation, repair or a pending change.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public TimeNetworkStatus(
             @Nullable Long observedGeneration,
             @Nullable Phase phase,

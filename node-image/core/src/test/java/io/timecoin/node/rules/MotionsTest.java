@@ -7,6 +7,7 @@ import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -258,7 +259,8 @@ class MotionsTest {
                         new TreeMap<>(),
                         new MemberSet(all),
                         departing,
-                        unseated);
+                        unseated,
+                        Branch.ORIGINAL);
         return new Motions(
                 SETTINGS,
                 inForce,

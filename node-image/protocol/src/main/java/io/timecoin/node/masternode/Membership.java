@@ -62,7 +62,12 @@ public record Membership(
         unseated = Collections.unmodifiableSortedSet(new TreeSet<>(unseated));
     }
 
-    /** A membership of a chain that was never rewound. */
+    /**
+     * A membership of a chain that was never rewound.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public Membership(
             long number,
             MemberSet set,

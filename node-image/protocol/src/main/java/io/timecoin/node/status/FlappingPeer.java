@@ -11,7 +11,12 @@ package io.timecoin.node.status;
  */
 public record FlappingPeer(
         String address, String name, int drops, String reason, boolean reference) {
-    /** Describes a peer that is not known to be a reference node. */
+    /**
+     * Describes a peer that is not known to be a reference node.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public FlappingPeer(String address, String name, int drops, String reason) {
         this(address, name, drops, reason, false);
     }

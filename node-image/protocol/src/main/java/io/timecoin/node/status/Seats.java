@@ -27,7 +27,8 @@ public record Seats(
         Optional<String> frozenUntil) {
 
     /** The default for a node that does not report seats. */
-    public static final Seats UNTOLD = new Seats(false, 0, 0, List.of(), List.of(), List.of());
+    public static final Seats UNTOLD =
+            new Seats(false, 0, 0, List.of(), List.of(), List.of(), 0, Optional.empty());
 
     public Seats {
         voters = List.copyOf(voters);
@@ -35,7 +36,12 @@ public record Seats(
         endorses = List.copyOf(endorses);
     }
 
-    /** Creates the view of a node that supports changes of seats, on a chain that was never rewound. */
+    /**
+     * Creates the view of a node that supports changes of seats, on a chain that was never rewound.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.5.0")
     public Seats(
             boolean byMotion,
             long set,

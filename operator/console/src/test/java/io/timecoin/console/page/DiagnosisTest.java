@@ -59,7 +59,8 @@ class DiagnosisTest {
     @Test
     void aPreflightAHoldAndAnAbortAreNamed() {
         PreflightStatus running =
-                new PreflightStatus(PreflightStep.RUNNING, List.of("gold"), Instant.EPOCH, null);
+                new PreflightStatus(
+                        PreflightStep.RUNNING, List.of("gold"), Instant.EPOCH, null, null);
         HoldStatus hold = new HoldStatus(Instant.EPOCH, Instant.EPOCH, null);
 
         assertThat(sentence(Phase.ROLLING_OUT, rollout(RolloutStep.UPGRADING).preflight(running)))
@@ -76,7 +77,8 @@ class DiagnosisTest {
     @Test
     void aRolloutThatNoGateFailedSaysHowItEnded() {
         PreflightStatus failed =
-                new PreflightStatus(PreflightStep.FAILED, List.of("gold"), Instant.EPOCH, "typo");
+                new PreflightStatus(
+                        PreflightStep.FAILED, List.of("gold"), Instant.EPOCH, "typo", null);
 
         assertThat(sentence(Phase.RUNNING, rollout(RolloutStep.ROLLED_BACK).preflight(failed)))
                 .contains("failed its preflight");
@@ -113,7 +115,7 @@ class DiagnosisTest {
                 .phase(Phase.RUNNING)
                 .masternodes(new MasternodeCounts(4, ownLive, ownLive, live, 4, ""))
                 .chain(
-                        new ChainStatus(7, null, null, null, members, quorum, null, 0)
+                        ChainStatus.ofHead(7, null, null, null, members, quorum, null, 0)
                                 .withMasternodes(live, 0, List.of(), null));
     }
 

@@ -56,7 +56,7 @@ class GateWordsTest {
                 TimeNetworkStatus.builder()
                         .rollout(rollout)
                         .chain(
-                                new ChainStatus(
+                                ChainStatus.ofHead(
                                         7,
                                         null,
                                         null,

@@ -18,6 +18,7 @@ import io.timecoin.operator.platform.RollbackDecision.SpecEffect;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,7 +89,7 @@ class RollbackDecisionTest {
     @EnumSource(names = {"UPGRADING", "ROLLED_BACK"})
     void aStableImageThatLacksTheRulesInForceIsRefused(RolloutStep step) {
         ChainStatus chain =
-                new ChainStatus(1, null, null, null, 4, 3, null, 0)
+                ChainStatus.ofHead(1, null, null, null, 4, 3, null, 0)
                         .withMasternodes(4, 0, List.of(), new RulesStatus(3, null, List.of()));
         TimeNetworkStatus status = status(OTHER_IMAGE, step).toBuilder().chain(chain).build();
 
@@ -108,7 +109,7 @@ class RollbackDecisionTest {
                 List.of(RolloutStep.PAUSED, RolloutStep.FAILED, RolloutStep.ROLLED_BACK)
                         .contains(step);
         return TimeNetworkStatus.builder()
-                .stable(new StableRevision(Revision.of(STABLE).id(), STABLE.image()))
+                .stable(new StableRevision(Revision.of(STABLE).id(), STABLE.image(), Map.of()))
                 .rollout(
                         RolloutStatus.builder(revision, rolledOut.image(), step, Instant.EPOCH)
                                 .build())

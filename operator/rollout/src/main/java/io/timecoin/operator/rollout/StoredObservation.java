@@ -99,7 +99,7 @@ public final class StoredObservation {
                                         0,
                                         ""))
                         .toList();
-        return new Seats(true, 0, 0, List.of(), standbys, List.of());
+        return new Seats(true, 0, 0, List.of(), standbys, List.of(), 0, Optional.empty());
     }
 
     /** Returns how many ready masternodes are still missing from the members. */
@@ -163,7 +163,10 @@ public final class StoredObservation {
                                         0,
                                         0,
                                         null,
-                                        0)));
+                                        0,
+                                        null,
+                                        null,
+                                        null)));
     }
 
     private static List<String> names(TimeNetworkSpec spec, MasternodePool pool) {
@@ -295,11 +298,11 @@ public final class StoredObservation {
                 Stream.concat(
                                 ownVoters()
                                         .map(one ->
-                                                new NodeStatus.MemberActivity(
+                                                NodeStatus.MemberActivity.signedAt(
                                                         id(one), one.pod(), 0)),
                                 externalVoters.stream()
                                         .map(one ->
-                                                new NodeStatus.MemberActivity(
+                                                NodeStatus.MemberActivity.signedAt(
                                                         one.nodeId(),
                                                         requireNonNullElse(one.name(), ""),
                                                         0)))

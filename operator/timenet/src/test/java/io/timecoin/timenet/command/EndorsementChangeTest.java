@@ -96,9 +96,9 @@ class EndorsementChangeTest {
                         List.of(
                                 new MemberStatus(
                                         "gold-0", "gold", null, OWN, null, null, true, 7, 3, null,
-                                        7)))
+                                        7, null, null, null)))
                 .chain(
-                        new ChainStatus(7, null, null, null, 4, 3, null, 0)
+                        ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0)
                                 .withMasternodes(4, 0, List.of(voter), null)
                                 .withSeats(held, new SeatsStatus(held, 1, 1, List.of(standby))))
                 .build();

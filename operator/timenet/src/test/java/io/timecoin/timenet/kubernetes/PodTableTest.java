@@ -66,7 +66,8 @@ class PodTableTest {
     void aPodThatRunsAndIsNotReadyIsShownAsTheOperatorSawIt(MemberState state, String shown) {
         MemberStatus seen =
                 new MemberStatus(
-                        "gold-0", "gold", null, null, "1.0.0", null, false, 7, 1, "3/3", 6, state);
+                        "gold-0", "gold", null, null, "1.0.0", null, false, 7, 1, "3/3", 6, state,
+                        null, null);
         Pod running =
                 pod("gold-0")
                         .editOrNewStatus()

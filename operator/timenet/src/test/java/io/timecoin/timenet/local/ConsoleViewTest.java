@@ -66,7 +66,7 @@ class ConsoleViewTest {
         folder.setDesired(changed);
         folder.setStatus(
                 TimeNetworkStatus.builder()
-                        .stable(new StableRevision(stable, OLD))
+                        .stable(new StableRevision(stable, OLD, Map.of()))
                         .rollout(rollout)
                         .build());
 
@@ -92,7 +92,7 @@ class ConsoleViewTest {
     }
 
     private static TimeNetworkStatus underRuleSet(int inForce) {
-        ChainStatus chain = new ChainStatus(1, null, null, null, 4, 3, null, 0);
+        ChainStatus chain = ChainStatus.ofHead(1, null, null, null, 4, 3, null, 0);
         return TimeNetworkStatus.builder()
                 .chain(
                         chain.withMasternodes(

@@ -139,7 +139,7 @@ class LocalNetworkTest {
         String key = Files.readString(gold.key());
         ChainMemberStatus other =
                 new ChainMemberStatus("ab", "theirs", false, true, null, false, null);
-        ChainStatus chain = new ChainStatus(1, null, null, null, 1, 1, null, 0);
+        ChainStatus chain = ChainStatus.ofHead(1, null, null, null, 1, 1, null, 0);
         folder.setStatus(
                 TimeNetworkStatus.builder()
                         .chain(chain.withMasternodes(1, 0, List.of(other), null))

@@ -9,6 +9,7 @@ import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import java.time.Instant;
+import java.util.Map;
 
 /** Network specs for tests. */
 public final class TestNetworks {
@@ -54,7 +55,7 @@ public final class TestNetworks {
         }
         network.setStatus(
                 TimeNetworkStatus.builder()
-                        .stable(new StableRevision(revision.id(), revision.image()))
+                        .stable(new StableRevision(revision.id(), revision.image(), Map.of()))
                         .build());
     }
 

@@ -49,7 +49,7 @@ class NetworkReportTest {
     @Test
     void aPendingRuleSetNeedsNoAction() {
         ChainStatus chain =
-                new ChainStatus(4, null, null, null, 4, 3, null, 0)
+                ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0)
                         .withMasternodes(4, 0, List.of(), new RulesStatus(1, 2, List.of("gold-0")));
 
         assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))

@@ -93,7 +93,7 @@ class NetworkScreenTest {
     @CsvSource({"119, 119 s", "120, 2 min", "7199, 119 min", "7200, 2 h"})
     void theAgeOfTheLastBlockIsInTheUnitThatFits(long seconds, String expected) {
         ChainStatus chain =
-                new ChainStatus(120, null, null, NOW.minusSeconds(seconds), 4, 3, null, 0);
+                ChainStatus.ofHead(120, null, null, NOW.minusSeconds(seconds), 4, 3, null, 0);
         TimeNetworkStatus status = TimeNetworkStatus.builder().chain(chain).build();
 
         assertThat(lines(status, USUAL)).last().asString().contains("last " + expected + " ago");
@@ -126,7 +126,7 @@ class NetworkScreenTest {
                 .connections(
                         new ConnectionCounts(
                                 pairs, pairs - 1, 0, null, List.of("node-0 with node-2")))
-                .chain(new ChainStatus(120, null, null, NOW.minusSeconds(4), 4, 3, null, 0))
+                .chain(ChainStatus.ofHead(120, null, null, NOW.minusSeconds(4), 4, 3, null, 0))
                 .rollout(
                         RolloutStatus.builder(
                                         "new",

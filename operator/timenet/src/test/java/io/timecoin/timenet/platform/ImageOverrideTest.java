@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.local.TestNetworks;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +44,7 @@ class ImageOverrideTest {
     void afterARollbackTheImageThatRunsAgainStaysAndNotTheOneThatFailed() {
         TimeNetworkStatus rolledBack =
                 TimeNetworkStatus.builder()
-                        .stable(new StableRevision("a", NEW))
+                        .stable(new StableRevision("a", NEW, Map.of()))
                         .rollout(
                                 RolloutStatus.builder(
                                                 "b", BAD, RolloutStep.ROLLED_BACK, Instant.EPOCH)

@@ -38,11 +38,11 @@ class VotersTest {
                                             3,
                                             41,
                                             List.of(
-                                                    new MemberActivity(OWN, "free-0", 40),
-                                                    new MemberActivity(GUEST, "free-0", 40),
-                                                    new MemberActivity(
+                                                    MemberActivity.signedAt(OWN, "free-0", 40),
+                                                    MemberActivity.signedAt(GUEST, "free-0", 40),
+                                                    MemberActivity.signedAt(
                                                             "cc".repeat(32), "gold-0", 40),
-                                                    new MemberActivity(
+                                                    MemberActivity.signedAt(
                                                             "dd".repeat(32), "gold-0", 40))),
                                     NodeStatus.Handshakes.NONE,
                                     0,

@@ -104,7 +104,7 @@ class ApplierTest {
             boolean hasRun, String metadata, boolean isAdopted) throws IOException {
         try (StubApi api = new StubApi()) {
             Applier applier = api.applier("");
-            ChainStatus chain = new ChainStatus(7, null, null, null, 4, 3, null, 0);
+            ChainStatus chain = ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0);
             applier.network()
                     .setStatus(TimeNetworkStatus.builder().chain(hasRun ? chain : null).build());
             Secret replaced =

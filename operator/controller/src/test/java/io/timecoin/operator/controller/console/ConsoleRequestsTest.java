@@ -62,7 +62,7 @@ class ConsoleRequestsTest {
         String stable = isOnlyChange ? Revision.of(network.getSpec(), stableImage).id() : "other";
         network.setStatus(
                 TimeNetworkStatus.builder()
-                        .stable(new StableRevision(stable, stableImage))
+                        .stable(new StableRevision(stable, stableImage, Map.of()))
                         .rollout(
                                 RolloutStatus.builder(
                                                 revision,

@@ -27,7 +27,7 @@ class IdentitiesTest {
         try (StubApi api = new StubApi()) {
             Applier applier = api.applier("");
             TimeNetwork network = applier.network();
-            ChainStatus chain = new ChainStatus(7, null, null, null, 4, 3, null, 0);
+            ChainStatus chain = ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0);
             network.setStatus(TimeNetworkStatus.builder().chain(chain).build());
             api.add(
                     ConfigMap.class,

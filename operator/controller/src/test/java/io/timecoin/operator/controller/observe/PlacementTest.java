@@ -52,7 +52,7 @@ class PlacementTest {
                         new StandbyStatus("0a", "gold-4", true, true, true, false),
                         new StandbyStatus("1b", "gold-0", false, true, false, false));
         ChainStatus chain =
-                new ChainStatus(7, null, null, null, 4, 3, null, 0)
+                ChainStatus.ofHead(7, null, null, null, 4, 3, null, 0)
                         .withSeats(5, new SeatsStatus(4, 2, 1, standbys));
 
         assertThat(Placement.isStandby(chain, "gold-4")).isTrue();

@@ -16,6 +16,7 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +116,7 @@ class VolumeLossTest {
         applier.network()
                 .setStatus(
                         TimeNetworkStatus.builder()
-                                .stable(new StableRevision("1a2b", "time-node:1.0.0"))
+                                .stable(new StableRevision("1a2b", "time-node:1.0.0", Map.of()))
                                 .build());
 
         String mark = volumes().markOfRecreated("gold-1").orElseThrow();

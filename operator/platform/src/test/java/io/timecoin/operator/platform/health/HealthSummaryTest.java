@@ -16,6 +16,7 @@ import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,8 +179,8 @@ class HealthSummaryTest {
     private TimeNetworkStatus.Builder status() {
         return TimeNetworkStatus.builder()
                 .phase(Phase.ROLLING_OUT)
-                .stable(new StableRevision("old", "time-node:1.0.0"))
-                .chain(new ChainStatus(7, null, null, lastBlock, 4, 3, null, 0))
+                .stable(new StableRevision("old", "time-node:1.0.0", Map.of()))
+                .chain(ChainStatus.ofHead(7, null, null, lastBlock, 4, 3, null, 0))
                 .rollout(rollout.build());
     }
 

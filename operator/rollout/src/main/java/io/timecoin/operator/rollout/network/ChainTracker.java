@@ -56,7 +56,14 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
                         network.head()
                                 .flatMap(NodeStatus::join)
                                 .or(() -> known.map(ChainStatus::join))
-                                .orElse(null));
+                                .orElse(null),
+                        0,
+                        0,
+                        List.of(),
+                        null,
+                        0,
+                        null,
+                        null);
         ChainLiveness liveness = evaluateLiveness(network, next, interval, now);
         Optional<CatchUpStatus> catchUp =
                 liveness == ChainLiveness.LIVE
@@ -137,7 +144,7 @@ public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean l
     /** Returns the state for a network that is hibernated or resuming, where missing blocks are not a halt. */
     public ChainTracker whileHibernated() {
         return new ChainTracker(
-                new ChainStatus(
+                ChainStatus.ofHead(
                                 status.height(),
                                 status.headHash(),
                                 status.lastBlockTime(),

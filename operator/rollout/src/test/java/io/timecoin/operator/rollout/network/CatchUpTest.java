@@ -27,7 +27,7 @@ class CatchUpTest {
     void theTimeLeftCountsTheSlotsThatOpenMeanwhile(long seconds, long blocks, String expected) {
         Instant slot = FRIDAY.plus(INTERVAL.multipliedBy(blocks));
         ChainStatus chain =
-                new ChainStatus(blocks, null, slot, MONDAY.plusSeconds(seconds), 4, 3, null, 0)
+                ChainStatus.ofHead(blocks, null, slot, MONDAY.plusSeconds(seconds), 4, 3, null, 0)
                         .withCatchUp(new CatchUpStatus(MONDAY, FRIDAY));
 
         assertThat(CatchUp.of(chain).orElseThrow().describe(INTERVAL)).contains(expected);

@@ -43,7 +43,7 @@ class BlockConditionsTest {
         ChainStatus chain = requireNonNull(running.chain());
         Instant start = scenario.rollout().startedAt();
         ChainStatus neverMet =
-                new ChainStatus(
+                ChainStatus.ofHead(
                         chain.height(),
                         chain.headHash(),
                         chain.lastBlockTime(),

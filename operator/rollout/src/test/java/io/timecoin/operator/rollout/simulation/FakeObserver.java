@@ -181,7 +181,7 @@ record FakeObserver(
                 nodes.stream()
                         .filter(node -> counted.contains(node.name))
                         .map(node ->
-                                new NodeStatus.MemberActivity(
+                                NodeStatus.MemberActivity.signedAt(
                                         node.nodeId, node.ownName(), seen(self, node)))
                         .toList();
         int active =

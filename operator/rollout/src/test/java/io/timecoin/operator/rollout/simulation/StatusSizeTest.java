@@ -31,7 +31,8 @@ class StatusSizeTest {
                         Instant.EPOCH,
                         TimeSpan.ofSeconds(600),
                         4,
-                        0);
+                        0,
+                        null);
 
         String stored =
                 FakeOperator.write(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The status of a chain's masternodes, of which only gold-0 belongs to this network. */
 class ChainMembersTest {
-    private static final ChainStatus CHAIN = new ChainStatus(0, null, null, null, 0, 0, null, 0);
+    private static final ChainStatus CHAIN = ChainStatus.ofHead(0, null, null, null, 0, 0, null, 0);
 
     private final FakeNetwork network = new FakeNetwork(Instant.EPOCH, Duration.ofSeconds(2));
 

@@ -34,7 +34,7 @@ class RecoveryTest {
                 name,
                 height,
                 Set.of(peers),
-                new NodeStatus.Handshakes(9, 0, 9, 0, 0),
+                new NodeStatus.Handshakes(9, 0, 9, 0, 0, 0),
                 RIVAL_BATCH);
     }
 

@@ -20,6 +20,7 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -105,7 +106,8 @@ class WaitConditionTest {
     void aQuorumIsNotEnoughWhileAMasternodeThatShouldRunIsNotReady() {
         MemberStatus syncing =
                 new MemberStatus(
-                        "gold-0", "gold", null, null, "1.0.0", "a", false, 40, 3, null, 40);
+                        "gold-0", "gold", null, null, "1.0.0", "a", false, 40, 3, null, 40, null,
+                        null, null);
         TimeNetworkStatus status =
                 rolledBack("AsExpected").toBuilder().members(List.of(syncing)).build();
         WaitCondition running = WaitCondition.running(status);
@@ -134,7 +136,7 @@ class WaitConditionTest {
     @Test
     void whoWaitsNoLongerIsToldHowToSeeAndChangeWhatGoesOn() {
         TimeNetworkStatus before =
-                TimeNetworkStatus.builder().stable(new StableRevision("a", OLD)).build();
+                TimeNetworkStatus.builder().stable(new StableRevision("a", OLD, Map.of())).build();
 
         assertThat(NetworkWait.backgroundNotice(" -n testnet", DESIRED, before))
                 .isEqualTo(
@@ -152,7 +154,7 @@ class WaitConditionTest {
                 RolloutStatus.builder(
                         Revision.of(DESIRED.getSpec()).id(), NEW, RolloutStep.UPGRADING, START);
         TimeNetworkStatus.Builder status =
-                TimeNetworkStatus.builder().stable(new StableRevision("a", NEW));
+                TimeNetworkStatus.builder().stable(new StableRevision("a", NEW, Map.of()));
 
         assertThat(
                         NetworkWait.backgroundNotice(
@@ -232,7 +234,7 @@ class WaitConditionTest {
         return TimeNetworkStatus.builder()
                 .observedGeneration(7L)
                 .phase(Phase.PAUSED)
-                .stable(new StableRevision("a", OLD))
+                .stable(new StableRevision("a", OLD, Map.of()))
                 .rollout(rollout.build())
                 .build();
     }

@@ -121,7 +121,8 @@ class PreflightProcessesTest {
         new RevisionStore(network).store(wanted.getSpec());
         Revision revision = Revision.of(wanted.getSpec());
         PreflightStatus preflight =
-                new PreflightStatus(PreflightStep.RUNNING, List.of(pools), Instant.EPOCH, null);
+                new PreflightStatus(
+                        PreflightStep.RUNNING, List.of(pools), Instant.EPOCH, null, null);
         return TimeNetworkStatus.builder()
                 .rollout(
                         RolloutStatus.builder(
