@@ -151,8 +151,10 @@ class RolloutIT {
                 cluster.awaitTrue("b leads", () -> cluster.leader().equals(Optional.of("b")));
                 TimeNetworkStatus status =
                         cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
-                assertThat(status.history().getFirst().waves()).isEqualTo(4);
                 assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
+                assertThat(status.history().getFirst().waves())
+                        .as(() -> "waves, after the events " + cluster.eventMessages())
+                        .isEqualTo(4);
             }
         }
     }

@@ -384,6 +384,12 @@ final class TestCluster implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
+    List<String> eventMessages() {
+        return client.v1().events().inNamespace(namespace).list().getItems().stream()
+                .map(Event::getMessage)
+                .toList();
+    }
+
     List<String> eventReasons() {
         return client.v1().events().inNamespace(namespace).list().getItems().stream()
                 .map(Event::getReason)
