@@ -518,8 +518,8 @@ methods:
         result:
           name: list
           value: {masternodes: [{address: gold-0, collateral: 100000, is_active: true, last_heartbeat: 1795168810,
-            registered_at: 1764547200, tier: Gold, total_uptime: null, uptime_start: null, wallet_address: TIME0reward}],
-            total: 1}
+            registered_at: 1764547200, tier: Gold, total_uptime: null, uptime_start: null, wallet_address: TIME0reward,
+            locked_collateral: 0.0}], total: 1}
 
   - name: getmasternode
     x-command: get-masternode
@@ -534,6 +534,34 @@ methods:
           name: masternode
           value: {public_key: '0100000000000000000000000000000000000000000000000000000000000000', name: gold-0, tier: Gold,
             reward_address: TIME0reward, state: member}
+
+  - name: getregistration
+    x-command: get-registration
+    summary: >-
+      The registration of a masternode key once every final transaction has taken effect, also those that are in no block yet.
+    params:
+      - {name: public_key, summary: The masternode's key., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+    result:
+      name: registration
+      schema:
+        type: object
+        additionalProperties: false
+        required: [masternode, collateral, awaits_block]
+        properties:
+          masternode:
+            description: Null if the key is not registered, or has asked to leave.
+            oneOf: [{$ref: '#/components/schemas/Registration'}, {type: 'null'}]
+          collateral:
+            type: [string, 'null']
+            description: The txid:vout whose spending ends the registration; null for a masternode of the genesis.
+          awaits_block: {type: boolean, description: Whether a final transaction that changes it is in no block yet.}
+    examples:
+      - name: a masternode of the genesis
+        params: [{name: public_key, value: '0100000000000000000000000000000000000000000000000000000000000000'}]
+        result:
+          name: registration
+          value: {collateral: null, awaits_block: false, masternode: {name: gold-0, tier: Gold, reward_address: TIME0reward,
+            public_key: '0100000000000000000000000000000000000000000000000000000000000000'}}
 
   - name: masternodestatus
     x-command: masternode-status
@@ -1205,7 +1233,10 @@ components:
         wallet_address]
       properties:
         address: {type: string, description: The masternode's name.}
-        collateral: {type: integer, description: In TIME.}
+        collateral: {type: integer, description: 'What its tier requires, in TIME, whether or not it has locked that.'}
+        locked_collateral:
+          $ref: '#/components/schemas/Amount'
+          description: What its registration output holds; 0 for a masternode of the genesis. Since 1.5.0.
         is_active: {type: boolean}
         last_heartbeat: {type: [integer, 'null']}
         registered_at: {type: [integer, 'null']}

@@ -12,6 +12,7 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Member;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -82,6 +83,10 @@ class CallsTest {
                 .isEmpty();
         assertThat(example(WalletCalls.masternode(new PublicKey(TXID.bytes()))).name())
                 .isEqualTo("gold-0");
+        WalletCalls.NewestRegistration newest = example(WalletCalls.registration(new PublicKey(TXID.bytes())));
+        assertThat(newest.masternode()).map(Member::name).contains("gold-0");
+        assertThat(newest.collateral()).isEmpty();
+        assertThat(newest.awaitsBlock()).isFalse();
     }
 
     @Test

@@ -109,8 +109,11 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
 
     /** Replaces the rewards with a masternode's collateral. */
     OutPoint deposit() {
+        return deposit(new Member(JOINING, MasternodeTier.BRONZE, OWNER, "mine"));
+    }
+
+    OutPoint deposit(Member member) {
         OutPoint deposit = new OutPoint(Hash.ZERO, 0);
-        Member member = new Member(JOINING, MasternodeTier.BRONZE, OWNER, "mine");
         Bytes script =
                 new MembershipRecord.Join(
                                 member, Address.parse(OWNER), Signature.fromHex("22".repeat(64)))

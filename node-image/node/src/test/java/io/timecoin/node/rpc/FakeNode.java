@@ -56,7 +56,7 @@ public final class FakeNode implements NodeQuery {
 
     public static final Member GOLD = member(1, MasternodeTier.GOLD, "gold-0");
     static final Member FREE = member(2, MasternodeTier.FREE, "free-0");
-    static final Member GUEST = member(9, MasternodeTier.FREE, "guest-0");
+    static final Member GUEST = new Member(member(9, MasternodeTier.FREE, "guest-0").publicKey(), MasternodeTier.FREE, FakeMoney.OWNER, "guest-0");
 
     /** The genesis of the original test network (protocol.md, Genesis). */
     static final CertifiedBlock GENESIS = firstBlock();
@@ -171,6 +171,11 @@ public final class FakeNode implements NodeQuery {
     }
 
     @Override
+    public Registry registry() {
+        return new Registry(Membership.genesis(registered()), money.finality().contents().pending());
+    }
+
+    @Override
     public List<HeartbeatView> heartbeats() {
         return Stream.of(GOLD, FREE)
                 .map(member ->
@@ -275,6 +280,11 @@ public final class FakeNode implements NodeQuery {
     public void deposit(boolean locked) {
         OutPoint deposit = money.deposit();
         collateral = locked ? Set.of(deposit) : Set.of();
+    }
+
+    /** Gives the standby guest-0 a registration output of 1,000 TIME. */
+    public void depositForGuest() {
+        collateral = Set.of(money.deposit(GUEST));
     }
 
     @Override

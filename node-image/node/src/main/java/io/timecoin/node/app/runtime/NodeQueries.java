@@ -69,6 +69,11 @@ record NodeQueries(
     }
 
     @Override
+    public Registry registry() throws InterruptedException {
+        return query(() -> new Registry(core.membership(), core.finality().contents().pending()));
+    }
+
+    @Override
     public List<HeartbeatView> heartbeats() throws InterruptedException {
         return query(core::heartbeats);
     }

@@ -6,6 +6,8 @@ import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
@@ -20,6 +22,7 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,7 @@ record MasternodeMethods(NodeQuery node) {
         return List.of(
                 new Method("masternodelist", CLIENT, LIGHT, List.of(), _ -> list()),
                 new Method("getmasternode", CLIENT, LIGHT, List.of("public_key"), this::registered),
+ new Method("getregistration", CLIENT, LIGHT, List.of("public_key"), this::newest),
                 new Method("masternodestatus", CLIENT, LIGHT, List.of(), _ -> own()),
                 new Method("getattestationstats", CLIENT, LIGHT, List.of(), _ -> attestations()),
                 new Method("getevidence", CLIENT, LIGHT, List.of(), _ -> evidence()),
@@ -69,6 +73,15 @@ record MasternodeMethods(NodeQuery node) {
         return member.isPresent()
                 ? answer.put("state", "member").put("seat", seat(node.status(), found))
                 : answer.put("state", "joining");
+    }
+
+    private JsonNode newest(Parameters parameters) throws CallException, InterruptedException {
+        PublicKey key = new PublicKey(parameters.hash("public_key").bytes());
+        FinalRegistration newest = FinalRegistration.of(key, node.registry(), node.genesis().type());
+        ObjectNode answer = Json.object();
+        answer.set("masternode", newest.member().map(LedgerJson::masternode).orElse(null));
+        return answer.put("collateral", newest.deposit().map(OutPoint::toString).orElse(null))
+                .put("awaits_block", newest.awaitsBlock());
     }
 
     private static String seat(NodeStatus status, Member member) {
@@ -126,13 +139,26 @@ record MasternodeMethods(NodeQuery node) {
 
     private JsonNode list() throws InterruptedException {
         MemberSet first = node.genesis().memberSet();
+        Map<Member, Long> locked = lockedCollateral();
         ArrayNode list = Json.array();
         for (Listed masternode : listed()) {
-            list.add(entry(masternode, registeredAt(first, masternode.member())));
+            Member member = masternode.member();
+            list.add(entry(masternode, registeredAt(first, member))
+                    .put("locked_collateral", Amounts.decimal(locked.getOrDefault(member, 0L))));
         }
         ObjectNode answer = Json.object();
         answer.set("masternodes", list);
         return answer.put("total", list.size());
+    }
+
+    /** Returns what the registration outputs hold. A masternode of the genesis has none, whatever its tier. */
+    private Map<Member, Long> lockedCollateral() throws InterruptedException {
+        Map<Member, Long> locked = new HashMap<>();
+        for (Utxo deposit : node.ledger().findAll(List.copyOf(node.collateral()))) {
+            LedgerView.registered(deposit.scriptPubkey(), node.genesis().type())
+                    .ifPresent(member -> locked.merge(member, deposit.value(), Long::sum));
+        }
+        return locked;
     }
 
     /**

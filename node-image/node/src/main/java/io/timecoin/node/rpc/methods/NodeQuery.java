@@ -10,9 +10,11 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.recovery.RecoveryRequest;
 import io.timecoin.node.recovery.RecoveryState;
@@ -38,6 +40,9 @@ public interface NodeQuery {
 
     /** Returns the registered masternodes, both voters and standbys. Never compute a quorum from this set. */
     MemberSet registered() throws InterruptedException;
+
+    /** Returns the membership and the mempool at one moment, so that a transaction is in exactly one of them. */
+    Registry registry() throws InterruptedException;
 
     /** Returns the heartbeat statistics of the voters. */
     List<HeartbeatView> heartbeats() throws InterruptedException;
@@ -102,6 +107,9 @@ public interface NodeQuery {
 
     /** Requests an immediate clean shutdown, without waiting for it. */
     void stop();
+
+    /** The masternodes after the head, and the transactions that may change them next. */
+    record Registry(Membership membership, List<PendingView> mempool) {}
 
     /** A submitted transaction whose admission to the mempool is pending. */
     @FunctionalInterface

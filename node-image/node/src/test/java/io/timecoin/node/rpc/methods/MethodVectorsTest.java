@@ -139,6 +139,14 @@ class MethodVectorsTest {
     }
 
     @Test
+    void onlyAMasternodeWithARegistrationOutputHasLockedCollateral() throws Exception {
+        node.depositForGuest();
+
+        assertThat(result("masternodelist", "[]").findValuesAsText("locked_collateral"))
+                .containsExactly("0.0", "0.0", "1000.00000000");
+    }
+
+    @Test
     void balanceIsExactAndOfOneAddressOnly() throws Exception {
         assertThat(result("getbalance", "[]").toString()).isEqualTo("100.00000000");
         assertThat(result("getbalance", "[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]").toString())
@@ -199,7 +207,8 @@ class MethodVectorsTest {
         answer.findParents("seat")
                 .forEach(
                         masternode -> ((ObjectNode) masternode).remove(List.of("seat", "node_id")));
-        answer.findParents("sizefee").forEach(info -> ((ObjectNode) info).remove("sizefee"));
+        answer.findParents("locked_collateral").forEach(one -> ((ObjectNode) one).remove("locked_collateral"));
+ answer.findParents("sizefee").forEach(info -> ((ObjectNode) info).remove("sizefee"));
         if (answer.path("error") instanceof ObjectNode error) {
             assertThat(error.remove("data").path("reason").isTextual()).isTrue();
         }
