@@ -317,10 +317,14 @@ methods:
     x-command: send-raw-transaction
     summary: >-
       Submits a signed transaction, which the node validates and relays, and returns its ID; resubmitting it
-      changes nothing. Errors: INVALID and CONFLICT (-26), UNKNOWN_INPUT, CHAIN_TOO_LONG and BUSY
+      changes nothing. Errors: MAX_FEE_EXCEEDED (-25), INVALID and CONFLICT (-26), UNKNOWN_INPUT, CHAIN_TOO_LONG and BUSY
       (-32004, try again).
     params:
       - {name: hex, summary: The transaction's bytes., required: true, schema: {$ref: '#/components/schemas/Hex'}}
+      - name: maxfeerate
+        summary: Refuse a fee above this many TIME per 1,000 bytes. Default 0, which allows any fee.
+        required: false
+        schema: {oneOf: [{$ref: '#/components/schemas/Amount'}, {type: string}]}
     result: {name: txid, schema: {$ref: '#/components/schemas/Hash'}}
     examples:
       - name: a payment

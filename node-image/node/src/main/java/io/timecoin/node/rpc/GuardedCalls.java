@@ -37,18 +37,21 @@ final class GuardedCalls {
                                 + ": present the node's own token or cookie");
             }
             if (method.body() instanceof Method.Pipelined pipelined) {
-                Method.Result begun = pipelined.begin(parameters);
-                return () -> orBusy(begun);
+                Method.Result begun = orBusy(() -> pipelined.begin(parameters));
+                return () -> orBusy(begun::await);
             }
             JsonNode result = orBusy(() -> callThrottled(method, parameters, memory));
             return () -> result;
         };
     }
 
-    private static JsonNode orBusy(Method.Result result)
-            throws CallException, InterruptedException {
+    private interface Work<T> {
+        T run() throws CallException, InterruptedException;
+    }
+
+    private static <T> T orBusy(Work<T> work) throws CallException, InterruptedException {
         try {
-            return result.await();
+            return work.run();
         } catch (NodeUnavailableException e) {
             throw new CallException(ErrorCode.BUSY, e.getMessage());
         } catch (CancellationException e) {

@@ -109,6 +109,7 @@ public final class FakeNode implements NodeQuery {
 
     private volatile boolean synced = true;
     private volatile boolean stuck;
+    private volatile boolean admitsLate;
     private volatile boolean stopping;
     private volatile boolean finalized;
     private volatile boolean stopped;
@@ -272,8 +273,16 @@ public final class FakeNode implements NodeQuery {
 
     @Override
     public Submitted submit(Transaction transaction) {
+        if (admitsLate) {
+            return () -> money.submit(transaction);
+        }
         SubmissionOutcome outcome = money.submit(transaction);
         return () -> outcome;
+    }
+
+    /** Makes a submitted transaction reach the mempool only when its outcome is awaited. */
+    public void admitLate() {
+        admitsLate = true;
     }
 
     /** Gives the owner a second output, of 1,000 TIME, that registers a masternode. */

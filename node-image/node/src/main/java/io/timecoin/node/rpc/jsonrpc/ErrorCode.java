@@ -16,6 +16,8 @@ public enum ErrorCode {
     BUSY(-32_004),
     /** The transaction violates a rule, and will never be accepted. */
     TRANSACTION_REFUSED(-26),
+    /** The transaction pays a higher fee than the caller allows, and was not submitted. */
+    MAX_FEE_EXCEEDED(-25),
     /** A value has the right type but is invalid, such as a negative height. */
     OUT_OF_RANGE(-8),
     /** The requested item, such as a block or a transaction, was not found. */

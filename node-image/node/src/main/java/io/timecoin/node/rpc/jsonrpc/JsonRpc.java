@@ -110,7 +110,18 @@ public final class JsonRpc {
 
     private boolean isPipelined(JsonNode request) {
         Method method = methods.get(request.path("method").asText());
-        return method != null && method.body() instanceof Method.Pipelined;
+        try {
+            return method != null
+                    && method.body() instanceof Method.Pipelined pipelined
+                    && !pipelined.awaitsEarlier(parameters(method, request));
+        } catch (CallException invalid) {
+            // The call itself reports this.
+            return false;
+        }
+    }
+
+    private static Parameters parameters(Method method, JsonNode request) throws CallException {
+        return Parameters.of(method, Optional.ofNullable(request.get("params")));
     }
 
     /** Awaits the last call first: results complete in order, so the thread is woken only once. */
@@ -149,7 +160,7 @@ public final class JsonRpc {
         try {
             Method method = find(request.path("method").textValue());
             return invoker.invoke(
-                    method, Parameters.of(method, Optional.ofNullable(request.get("params"))));
+                    method, parameters(method, request));
         } catch (CallException e) {
             return () -> {
                 throw e;

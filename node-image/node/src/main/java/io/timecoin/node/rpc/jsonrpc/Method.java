@@ -40,7 +40,12 @@ public record Method(
      * before any is awaited.
      */
     public interface Pipelined extends Body {
-        Result begin(Parameters parameters) throws CallException;
+        Result begin(Parameters parameters) throws CallException, InterruptedException;
+
+        /** Whether this call reads the effects of earlier calls as it begins, so that those must end first. */
+        default boolean awaitsEarlier(Parameters parameters) {
+            return false;
+        }
 
         @Override
         default JsonNode call(Parameters parameters) throws CallException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.timecoin.node.rpc.jsonrpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.timecoin.api.Amounts;
 import io.timecoin.node.crypto.Hash;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,6 +135,26 @@ public final class Parameters {
                     name + " must be a whole number, not a " + typeOf(value));
         }
         return value;
+    }
+
+    /** Returns an optional amount in units of 10^-8 TIME. As in Bitcoin Core, it is a number or a string. */
+    public long optionalAmount(String name, long otherwise) throws CallException {
+        JsonNode value = byName.get(name);
+        if (value == null) {
+            return otherwise;
+        }
+        if (!value.isNumber() && !value.isTextual()) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER,
+                    name + " must be an amount in TIME, not a " + typeOf(value));
+        }
+        try {
+            return value.isNumber()
+                    ? Amounts.units(value.decimalValue())
+                    : Amounts.units(value.textValue());
+        } catch (IllegalArgumentException e) {
+            throw new CallException(ErrorCode.OUT_OF_RANGE, name + ": " + e.getMessage());
+        }
     }
 
     /** Returns an optional boolean parameter. */

@@ -7,7 +7,6 @@ import static io.timecoin.node.rpc.jsonrpc.Method.Weight.LIGHT;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
@@ -16,7 +15,6 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.finality.api.PendingView;
-import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
@@ -24,7 +22,7 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import java.util.List;
 
-/** Implements the methods that submit transactions and inspect the mempool (api.md). */
+/** Defines the methods that submit transactions and inspect the mempool (api.md). */
 record MempoolMethods(NodeQuery node) {
     /** In bytes. The reference node reports this limit without enforcing it, and clients expect the field. */
     private static final long MAX_MEMPOOL = 300_000_000;
@@ -38,30 +36,9 @@ record MempoolMethods(NodeQuery node) {
                         "sendrawtransaction",
                         CLIENT,
                         LIGHT,
-                        List.of("hex"),
-                        (Method.Pipelined) this::send),
+                        List.of("hex", "maxfeerate"), new SendMethod(node)),
                 new Method("getrawmempool", CLIENT, HEAVY, List.of("verbose"), this::list),
                 new Method("getmempoolinfo", CLIENT, LIGHT, List.of(), _ -> info()));
-    }
-
-    private Method.Result send(Parameters parameters) throws CallException {
-        NodeQuery.Submitted submitted = node.submit(transaction(parameters, "hex"));
-        return () -> result(submitted.await());
-    }
-
-    private static JsonNode result(SubmissionOutcome outcome) throws CallException {
-        return switch (outcome) {
-            case SubmissionOutcome.Accepted(var txid, _) -> TextNode.valueOf(txid.toHex());
-            case SubmissionOutcome.Refused(var reason, String sentence) ->
-                    throw new CallException(codeOf(reason), reason.name(), sentence);
-        };
-    }
-
-    private static ErrorCode codeOf(SubmissionOutcome.Reason reason) {
-        return switch (reason) {
-            case INVALID, CONFLICT -> ErrorCode.TRANSACTION_REFUSED;
-            case UNKNOWN_INPUT, CHAIN_TOO_LONG, BUSY -> ErrorCode.BUSY;
-        };
     }
 
     /** Decodes a required parameter that holds a hex-encoded transaction. */

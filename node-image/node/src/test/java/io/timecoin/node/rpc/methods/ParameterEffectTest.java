@@ -36,6 +36,9 @@ class ParameterEffectTest {
     /** Accepted for Bitcoin Core clients, and documented as having no effect. */
     private static final String IGNORED = "estimatesmartfee.estimate_mode";
 
+    /** Has an effect only on a payment that the node lacks. */
+    private static final String BEFORE_THE_PAYMENT = "sendrawtransaction.maxfeerate";
+
     private final FakeNode node = new FakeNode();
     private final NoticeFeed feed = new NoticeFeed();
     private final SubscribedClient subscriber =
@@ -96,7 +99,8 @@ class ParameterEffectTest {
                 new Pair("getrawtransaction.txid", TXID, UNKNOWN),
                 new Pair("getrawtransaction.verbose", "false", "true", "'txid':" + TXID),
                 new Pair("sendrawtransaction.hex", payment, coinbase),
-                new Pair("getrawmempool.verbose", "false", "true"),
+                new Pair(BEFORE_THE_PAYMENT, "10", "0.00000001", "'hex':" + payment),
+ new Pair("getrawmempool.verbose", "false", "true"),
                 new Pair("getfinalityproof.txid", TXID, UNKNOWN),
                 new Pair("getutxostate.txid", TXID, UNKNOWN),
                 new Pair("getutxostate.vout", "0", "1", "'txid':" + TXID),
@@ -158,15 +162,14 @@ class ParameterEffectTest {
         node.ledger().addHistory();
         call("subscribe", "['masternodes']");
         call("declarerecovery", "[[]]");
-        call(
-                "sendrawtransaction",
+        if (!pair.parameter().equals(BEFORE_THE_PAYMENT)) { call( "sendrawtransaction",
                 DOCUMENT.method("sendrawtransaction")
                         .orElseThrow()
                         .examples()
                         .getFirst()
                         .parameters()
-                        .toString());
-        String[] name = pair.parameter().split("\\.", 2);
+                        .toString()); }
+ String[] name = pair.parameter().split("\\.", 2);
         String others = pair.others();
         JsonNode answer =
                 call(
