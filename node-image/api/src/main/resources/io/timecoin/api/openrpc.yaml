@@ -9,7 +9,8 @@ info:
     at /ws, where subscriptions work too. Present the node's cookie or token as "Authorization: Bearer SECRET", or as the
     password of Basic authentication. A request without "jsonrpc" is answered as Bitcoin Core does.
     Amounts are exact decimals in TIME with 8 places. Hashes are lower-case hex in natural order. Errors have a code, a
-    sentence and data.reason, a word that programs can compare.
+    sentence and data.reason, a word that programs can compare. An error has data.pruned_below if the answer may be in a
+    block that the node has pruned, and data.percent_done if a later call continues a count.
   license: {name: Apache-2.0}
 methods:
   - name: getblockchaininfo
@@ -236,7 +237,9 @@ methods:
 
   - name: getaddresshistory
     x-command: get-address-history
-    summary: The transactions in blocks that moved coins of an address, newest first.
+    summary: >-
+      The transactions in blocks that moved coins of an address, newest first. A pruned node omits those of its pruned
+      blocks, and gives the height of its lowest block as "complete_from" in each entry.
     params:
       - {name: address, summary: An address of this network., required: true, schema: {$ref: '#/components/schemas/Address'}}
       - {name: limit, summary: Maximum number of results. Default 50., required: false, schema: {type: integer, minimum: 1, maximum: 1000}}
@@ -836,7 +839,7 @@ components:
     Address: {type: string}
     Amount: {type: number, minimum: 0, description: TIME with up to 8 decimal places.}
     AmountOfBlock:
-      description: Null if this node has pruned the block.
+      description: Null if this node lacks the block, or the block that made one of the inputs.
       oneOf: [{$ref: '#/components/schemas/Amount'}, {type: 'null'}]
     Seconds: {type: integer, description: Seconds since 1970.}
     Detail:
@@ -1030,6 +1033,10 @@ components:
         height: {$ref: '#/components/schemas/Height'}
         received: {$ref: '#/components/schemas/AmountOfBlock'}
         spent: {$ref: '#/components/schemas/AmountOfBlock'}
+        complete_from:
+          type: integer
+          minimum: 2
+          description: Only on a pruned node; entries below this height may be missing. Since 1.5.0.
     Transaction:
       type: object
       additionalProperties: false

@@ -83,7 +83,8 @@ class CallsTest {
                 .isEmpty();
         assertThat(example(WalletCalls.masternode(new PublicKey(TXID.bytes()))).name())
                 .isEqualTo("gold-0");
-        WalletCalls.NewestRegistration newest = example(WalletCalls.registration(new PublicKey(TXID.bytes())));
+        WalletCalls.NewestRegistration newest =
+                example(WalletCalls.registration(new PublicKey(TXID.bytes())));
         assertThat(newest.masternode()).map(Member::name).contains("gold-0");
         assertThat(newest.collateral()).isEmpty();
         assertThat(newest.awaitsBlock()).isFalse();

@@ -56,7 +56,12 @@ public final class FakeNode implements NodeQuery {
 
     public static final Member GOLD = member(1, MasternodeTier.GOLD, "gold-0");
     static final Member FREE = member(2, MasternodeTier.FREE, "free-0");
-    static final Member GUEST = new Member(member(9, MasternodeTier.FREE, "guest-0").publicKey(), MasternodeTier.FREE, FakeMoney.OWNER, "guest-0");
+    static final Member GUEST =
+            new Member(
+                    member(9, MasternodeTier.FREE, "guest-0").publicKey(),
+                    MasternodeTier.FREE,
+                    FakeMoney.OWNER,
+                    "guest-0");
 
     /** The genesis of the original test network (protocol.md, Genesis). */
     static final CertifiedBlock GENESIS = firstBlock();
@@ -173,7 +178,8 @@ public final class FakeNode implements NodeQuery {
 
     @Override
     public Registry registry() {
-        return new Registry(Membership.genesis(registered()), money.finality().contents().pending());
+        return new Registry(
+                Membership.genesis(registered()), money.finality().contents().pending());
     }
 
     @Override
@@ -224,7 +230,7 @@ public final class FakeNode implements NodeQuery {
     }
 
     /** Puts these transactions in the node's only block. */
-    void fillBlock(List<Transaction> transactions) {
+    public void fillBlock(List<Transaction> transactions) {
         onlyBlock =
                 new CertifiedBlock(
                         new Block(GENESIS.block().header(), transactions, List.of()),

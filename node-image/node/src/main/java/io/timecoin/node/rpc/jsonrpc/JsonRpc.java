@@ -159,8 +159,7 @@ public final class JsonRpc {
     private Method.Result call(JsonNode request, Invoker invoker) throws InterruptedException {
         try {
             Method method = find(request.path("method").textValue());
-            return invoker.invoke(
-                    method, parameters(method, request));
+            return invoker.invoke(method, parameters(method, request));
         } catch (CallException e) {
             return () -> {
                 throw e;

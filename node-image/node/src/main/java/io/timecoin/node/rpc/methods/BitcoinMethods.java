@@ -103,8 +103,7 @@ record BitcoinMethods(NodeQuery node) {
     private JsonNode output(Utxo utxo, boolean isConfirmed) throws InterruptedException {
         NodeStatus.Chain chain = node.status().chain();
         Optional<TransactionLocation> made = node.ledger().location(utxo.outpoint().txid());
-        // A copy does not prove which pruned block made an output. The highest gives a lower bound.
-        long height = made.map(TransactionLocation::height).orElse(node.lowestBlock() - 1);
+        long height = PrunedHistory.of(node).heightOf(made).orElse(0L);
         ObjectNode json =
                 Json.object()
                         .put("bestblock", chain.headHash())

@@ -152,10 +152,15 @@ record ChainMethods(NodeQuery node) {
                     ErrorCode.INVALID_PARAMETER,
                     name + " must be a height, as a number, or a hash of 64 hex digits");
         }
-        return node.heightOf(Hash.fromHex(asked.textValue()))
-                .orElseThrow(() ->
-                        new CallException(
-                                ErrorCode.NOT_FOUND, "Block not found: " + asked.textValue()));
+        Optional<Long> height = node.heightOf(Hash.fromHex(asked.textValue()));
+        if (height.isPresent()) {
+            return height.get();
+        }
+        String message = "Block not found: " + asked.textValue();
+        // Pruning keeps the hashes of all blocks, but a snapshot brings none of the older ones.
+        throw node.certificate(1).isPresent()
+                ? new CallException(ErrorCode.NOT_FOUND, message)
+                : PrunedHistory.of(node).notFound(message);
     }
 
     private <T> T found(Optional<T> wanted, long height)
@@ -163,12 +168,11 @@ record ChainMethods(NodeQuery node) {
         if (wanted.isPresent()) {
             return wanted.get();
         }
-        long lowest = node.lowestBlock();
-        throw new CallException(
-                ErrorCode.NOT_FOUND,
-                height < lowest
-                        ? "Block not available (pruned data): this node has blocks from %d on, not %d"
-                                .formatted(lowest, height)
-                        : "Block not found: " + height);
+        PrunedHistory history = PrunedHistory.of(node);
+        throw height < history.lowest()
+                ? history.pruned(
+                        "Block not available (pruned data): this node has blocks from %d on, not %d"
+                                .formatted(history.lowest(), height))
+                : new CallException(ErrorCode.NOT_FOUND, "Block not found: " + height);
     }
 }

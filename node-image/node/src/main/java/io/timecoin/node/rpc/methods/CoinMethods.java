@@ -24,6 +24,7 @@ import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.CoinCount;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,10 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                     entry.set("locked", json(totals.locked()));
                 });
         ArrayNode held = json.putArray("held");
-        now.balances().held().forEach(output -> held.add(confirmed(output, now.height()).toJson()));
+        PrunedHistory pruned = PrunedHistory.of(node);
+        now.balances()
+                .held()
+                .forEach(output -> held.add(confirmed(output, now.height(), pruned).toJson()));
         return json.put("held_complete", now.balances().isHeldComplete());
     }
 
@@ -132,13 +136,14 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                         ? Optional.of(outpoint(parameters.text("after")))
                         : Optional.empty();
         long head = node.status().chain().height();
+        PrunedHistory pruned = PrunedHistory.of(node);
         List<ObjectNode> page =
                 withOutputs(
                         addresses,
                         (_, outputs) ->
                                 outputs.after(after)
                                         .filter(output -> all || output.isSpendable())
-                                        .map(output -> confirmed(output, head))
+                                        .map(output -> confirmed(output, head, pruned))
                                         .filter(output -> output.isBetween(least, most))
                                         .limit(limit)
                                         .map(Unspent::toJson)
@@ -159,14 +164,12 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                                 new OwnedOutputs(ledger, addresses, pending, collateral, network)));
     }
 
-    private Unspent confirmed(OwnedOutputs.Owned output, long head) {
-        long confirmations =
-                Optional.of(output.utxo().outpoint().txid())
-                        .filter(_ -> output.inBlock())
-                        .flatMap(node.ledger()::location)
-                        .map(location -> Math.max(1, head - location.height() + 1))
-                        .orElse(0L);
-        return new Unspent(output, confirmations);
+    private Unspent confirmed(OwnedOutputs.Owned output, long head, PrunedHistory pruned) {
+        Optional<Long> height =
+                output.inBlock()
+                        ? pruned.heightOf(node.ledger().location(output.utxo().outpoint().txid()))
+                        : Optional.empty();
+        return new Unspent(output, height.map(made -> Math.max(1, head - made + 1)).orElse(0L));
     }
 
     /** An entry of {@code listunspent}. */
@@ -212,39 +215,48 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
         int limit = (int) parameters.optionalLong("limit", DEFAULT_HISTORY, 1, MAX_HISTORY);
         Optional<TransactionLocation> before =
                 parameters.has("before") ? Optional.of(place(parameters)) : Optional.empty();
-        ArrayNode list = Json.array();
+        List<ObjectNode> entries = new ArrayList<>();
         BlockReader blocks = new BlockReader(node);
         for (TransactionLocation location :
                 node.ledger().history(Bytes.utf8(address), before, limit)) {
             blocks.at(location)
-                    .ifPresent(confirmed ->
-                            list.addObject()
-                                    .put("txid", confirmed.transaction().txid().toHex())
-                                    .put("height", location.height())
-                                    .put(
-                                            "received",
-                                            Amounts.decimal(
-                                                    LedgerView.received(
-                                                            confirmed.transaction(), address)))
-                                    .put(
-                                            "spent",
-                                            Amounts.decimal(LedgerView.spent(confirmed, address))));
+                    .ifPresent(confirmed -> entries.add(entry(confirmed, location, address)));
         }
-        return list;
+        PrunedHistory pruned = PrunedHistory.of(node);
+        if (pruned.isPruned()) {
+            // Released clients expect a plain list, so only its entries can say this.
+            entries.forEach(entry -> entry.put("complete_from", pruned.lowest()));
+        }
+        return Json.array().addAll(entries);
+    }
+
+    private ObjectNode entry(
+            BlockReader.Confirmed confirmed, TransactionLocation location, String address) {
+        return Json.object()
+                .put("txid", confirmed.transaction().txid().toHex())
+                .put("height", location.height())
+                .put(
+                        "received",
+                        Amounts.decimal(LedgerView.received(confirmed.transaction(), address)))
+                .put(
+                        "spent",
+                        LedgerView.spent(confirmed, address, node.genesis().type())
+                                .map(Amounts::decimal)
+                                .orElse(null));
     }
 
     /** A transaction ID as {@code before} lets a page continue in the middle of a block. */
-    private TransactionLocation place(Parameters parameters) throws CallException {
+    private TransactionLocation place(Parameters parameters)
+            throws CallException, InterruptedException {
         if (!parameters.required("before").isTextual()) {
             return new TransactionLocation(parameters.height("before"), 0);
         }
         Hash txid = parameters.hash("before");
-        return node.ledger()
-                .location(txid)
-                .orElseThrow(() ->
-                        new CallException(
-                                ErrorCode.NOT_FOUND,
-                                "before: no block has the transaction " + txid));
+        Optional<TransactionLocation> location = node.ledger().location(txid);
+        if (location.isEmpty()) {
+            throw PrunedHistory.of(node).notFound("before: no block has the transaction " + txid);
+        }
+        return location.get();
     }
 
     /** Parses the {@code addresses} parameter, which must not be empty. */

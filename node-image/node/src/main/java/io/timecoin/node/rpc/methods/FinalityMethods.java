@@ -7,13 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
-import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import java.util.List;
+import java.util.Optional;
 
 /** Implements the methods for finality certificates and UTXO states. */
 record FinalityMethods(NodeQuery node) {
@@ -26,12 +27,13 @@ record FinalityMethods(NodeQuery node) {
 
     private JsonNode proof(Parameters parameters) throws CallException, InterruptedException {
         Hash txid = parameters.hash("txid");
-        FinalityCertificate certificate =
-                node.finality(finality -> finality.contents().certificate(txid))
-                        .orElseThrow(() ->
-                                new CallException(
-                                        ErrorCode.NOT_FOUND,
-                                        "this node has no finality certificate for the transaction"));
+        Optional<FinalityCertificate> found =
+                node.finality(finality -> finality.contents().certificate(txid));
+        if (found.isEmpty()) {
+            throw PrunedHistory.of(node)
+                    .notFound("this node has no finality certificate for the transaction");
+        }
+        FinalityCertificate certificate = found.get();
         ObjectNode json =
                 Json.object()
                         .put("txid", certificate.txid().toHex())
@@ -53,10 +55,16 @@ record FinalityMethods(NodeQuery node) {
                 new OutPoint(
                         parameters.hash("txid"),
                         (int) parameters.optionalLong("vout", 0, 0, Integer.MAX_VALUE));
-        return node.finality(finality -> finality.state(outpoint))
-                .or(() -> node.ledger().spent(outpoint))
-                .map(state -> LedgerJson.output(outpoint, state))
-                .orElseThrow(
-                        () -> new CallException(ErrorCode.NOT_FOUND, "there is no such output"));
+        Optional<UtxoState> state =
+                node.finality(finality -> finality.state(outpoint))
+                        .or(() -> node.ledger().spent(outpoint));
+        if (state.isEmpty()) {
+            PrunedHistory history = PrunedHistory.of(node);
+            throw history.notFound(
+                    history.isPruned()
+                            ? "the output is spent, or never existed"
+                            : "there is no such output");
+        }
+        return LedgerJson.output(outpoint, state.get());
     }
 }

@@ -51,12 +51,23 @@ public final class LedgerView {
         return OutputOwner.account(scriptPubkey).equals(Bytes.utf8(address));
     }
 
-    /** Returns the amount that a confirmed transaction spends from an address, in units of 10^-8 TIME. */
-    static long spent(BlockReader.Confirmed confirmed, String address) {
-        return confirmed.transaction().spends().stream()
-                .flatMap(input -> Stream.ofNullable(confirmed.spent().get(input)))
-                .filter(utxo -> isOf(utxo.scriptPubkey(), address))
-                .mapToLong(Utxo::value)
-                .sum();
+    /**
+     * Returns the amount that a confirmed transaction spends from an address, in units of 10^-8 TIME. It is empty if the
+     * address has signed an input whose block this node has yet to backfill.
+     */
+    static Optional<Long> spent(
+            BlockReader.Confirmed confirmed, String address, NetworkType network) {
+        Stream<TxInput> unknown =
+                confirmed.transaction().inputs().stream()
+                        .filter(input -> !confirmed.spent().containsKey(input.previousOutput()));
+        if (senders(unknown, network).anyMatch(address::equals)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                confirmed.transaction().spends().stream()
+                        .flatMap(input -> Stream.ofNullable(confirmed.spent().get(input)))
+                        .filter(utxo -> isOf(utxo.scriptPubkey(), address))
+                        .mapToLong(Utxo::value)
+                        .sum());
     }
 }

@@ -37,7 +37,7 @@ record MasternodeMethods(NodeQuery node) {
         return List.of(
                 new Method("masternodelist", CLIENT, LIGHT, List.of(), _ -> list()),
                 new Method("getmasternode", CLIENT, LIGHT, List.of("public_key"), this::registered),
- new Method("getregistration", CLIENT, LIGHT, List.of("public_key"), this::newest),
+                new Method("getregistration", CLIENT, LIGHT, List.of("public_key"), this::newest),
                 new Method("masternodestatus", CLIENT, LIGHT, List.of(), _ -> own()),
                 new Method("getattestationstats", CLIENT, LIGHT, List.of(), _ -> attestations()),
                 new Method("getevidence", CLIENT, LIGHT, List.of(), _ -> evidence()),
@@ -77,7 +77,8 @@ record MasternodeMethods(NodeQuery node) {
 
     private JsonNode newest(Parameters parameters) throws CallException, InterruptedException {
         PublicKey key = new PublicKey(parameters.hash("public_key").bytes());
-        FinalRegistration newest = FinalRegistration.of(key, node.registry(), node.genesis().type());
+        FinalRegistration newest =
+                FinalRegistration.of(key, node.registry(), node.genesis().type());
         ObjectNode answer = Json.object();
         answer.set("masternode", newest.member().map(LedgerJson::masternode).orElse(null));
         return answer.put("collateral", newest.deposit().map(OutPoint::toString).orElse(null))
@@ -143,8 +144,11 @@ record MasternodeMethods(NodeQuery node) {
         ArrayNode list = Json.array();
         for (Listed masternode : listed()) {
             Member member = masternode.member();
-            list.add(entry(masternode, registeredAt(first, member))
-                    .put("locked_collateral", Amounts.decimal(locked.getOrDefault(member, 0L))));
+            list.add(
+                    entry(masternode, registeredAt(first, member))
+                            .put(
+                                    "locked_collateral",
+                                    Amounts.decimal(locked.getOrDefault(member, 0L))));
         }
         ObjectNode answer = Json.object();
         answer.set("masternodes", list);

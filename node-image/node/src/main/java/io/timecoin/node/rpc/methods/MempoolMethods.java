@@ -36,7 +36,8 @@ record MempoolMethods(NodeQuery node) {
                         "sendrawtransaction",
                         CLIENT,
                         LIGHT,
-                        List.of("hex", "maxfeerate"), new SendMethod(node)),
+                        List.of("hex", "maxfeerate"),
+                        new SendMethod(node)),
                 new Method("getrawmempool", CLIENT, HEAVY, List.of("verbose"), this::list),
                 new Method("getmempoolinfo", CLIENT, LIGHT, List.of(), _ -> info()));
     }

@@ -50,13 +50,16 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
                 };
     }
 
-    private static CallException refusal(SubmissionOutcome.Reason reason, String sentence) {
-        ErrorCode code =
-                switch (reason) {
-                    case INVALID, CONFLICT -> ErrorCode.TRANSACTION_REFUSED;
-                    case UNKNOWN_INPUT, CHAIN_TOO_LONG, BUSY -> ErrorCode.BUSY;
-                };
-        return new CallException(code, reason.name(), sentence);
+    private CallException refusal(SubmissionOutcome.Reason reason, String sentence)
+            throws InterruptedException {
+        return switch (reason) {
+            case INVALID, CONFLICT ->
+                    new CallException(ErrorCode.TRANSACTION_REFUSED, reason.name(), sentence);
+            case CHAIN_TOO_LONG, BUSY -> new CallException(ErrorCode.BUSY, reason.name(), sentence);
+            // This very transaction may have spent the input, in a pruned block.
+            case UNKNOWN_INPUT ->
+                    PrunedHistory.of(node).unknown(ErrorCode.BUSY, reason.name(), sentence);
+        };
     }
 
     /** A transaction that the node already has passes, because a refusal would claim that it is not paid. */
@@ -66,19 +69,23 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
         // Read the mempool before the blocks, so that a transaction that moves is not missed.
         Map<Hash, Transaction> pending = inMempool(transaction);
         Map<OutPoint, Utxo> confirmed = new HashMap<>();
-        node.ledger().findAll(transaction.spends()).forEach(utxo -> confirmed.put(utxo.outpoint(), utxo));
+        node.ledger()
+                .findAll(transaction.spends())
+                .forEach(utxo -> confirmed.put(utxo.outpoint(), utxo));
         if (pending.containsKey(txid) || node.ledger().location(txid).isPresent()) {
             return;
         }
         // Nothing has checked the transaction yet, so its sums may exceed 64 bits.
         BigInteger fee = BigInteger.ZERO;
         for (OutPoint input : transaction.spends()) {
-            long value =
+            Optional<Long> value =
                     Optional.ofNullable(confirmed.get(input))
                             .map(Utxo::value)
-                            .or(() -> valueIn(pending, input))
-                            .orElseThrow(() -> unknown(input));
-            fee = fee.add(unsigned(value));
+                            .or(() -> valueIn(pending, input));
+            if (value.isEmpty()) {
+                throw unknown(input);
+            }
+            fee = fee.add(unsigned(value.get()));
         }
         for (TxOutput output : transaction.outputs()) {
             fee = fee.subtract(unsigned(output.value()));
@@ -100,12 +107,15 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     /** Returns the transaction and its parents, as far as the mempool has them. */
     private Map<Hash, Transaction> inMempool(Transaction transaction) throws InterruptedException {
         List<Hash> wanted =
-                Stream.concat(Stream.of(transaction.txid()), transaction.spends().stream().map(OutPoint::txid))
+                Stream.concat(
+                                Stream.of(transaction.txid()),
+                                transaction.spends().stream().map(OutPoint::txid))
                         .distinct()
                         .toList();
         return node.finality(finality -> {
             Map<Hash, Transaction> found = new HashMap<>();
-            wanted.forEach(txid -> finality.contents().unconfirmed(txid).ifPresent(one -> found.put(txid, one)));
+            wanted.forEach(txid ->
+                    finality.contents().unconfirmed(txid).ifPresent(one -> found.put(txid, one)));
             return Map.copyOf(found);
         });
     }
@@ -118,10 +128,12 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     }
 
     /** The transaction must not be submitted, because its parent could arrive just before it. */
-    private static CallException unknown(OutPoint input) {
+    private CallException unknown(OutPoint input) throws InterruptedException {
         return refusal(
                 SubmissionOutcome.Reason.UNKNOWN_INPUT,
-                "the fee cannot be checked, because the input " + input + " is spent or has not arrived yet");
+                "the fee cannot be checked, because the input "
+                        + input
+                        + " is spent or has not arrived yet");
     }
 
     private static BigInteger unsigned(long value) {
@@ -129,6 +141,9 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
     }
 
     private static String text(BigInteger units) {
-        return new BigDecimal(units).multiply(Amounts.decimal(1)).stripTrailingZeros().toPlainString();
+        return new BigDecimal(units)
+                .multiply(Amounts.decimal(1))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 }

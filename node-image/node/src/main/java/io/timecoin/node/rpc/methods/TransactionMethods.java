@@ -5,11 +5,11 @@ import static io.timecoin.node.rpc.jsonrpc.Method.Weight.HEAVY;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.jsonrpc.CallException;
-import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.TransactionLocation;
@@ -33,13 +33,11 @@ record TransactionMethods(NodeQuery node) {
         if (pending.isPresent()) {
             return pending(pending.get());
         }
-        TransactionLocation location =
-                node.ledger()
-                        .location(txid)
-                        .orElseThrow(() ->
-                                new CallException(
-                                        ErrorCode.NOT_FOUND,
-                                        "No information available about transaction"));
+        Optional<TransactionLocation> found = node.ledger().location(txid);
+        if (found.isEmpty()) {
+            throw PrunedHistory.of(node).notFound("No information available about transaction");
+        }
+        TransactionLocation location = found.get();
         Block block = blockAt(location.height());
         long head = node.status().chain().height();
         return LedgerJson.transaction(block.transactions().get(location.index()))
@@ -64,12 +62,13 @@ record TransactionMethods(NodeQuery node) {
     }
 
     private Block blockAt(long height) throws CallException, InterruptedException {
-        return node.block(height)
-                .orElseThrow(() ->
-                        new CallException(
-                                ErrorCode.NOT_FOUND,
-                                "The transaction is in block %d, which this node has pruned: use an unpruned node"
-                                        .formatted(height)))
-                .block();
+        Optional<CertifiedBlock> block = node.block(height);
+        if (block.isEmpty()) {
+            throw PrunedHistory.of(node)
+                    .pruned(
+                            "The transaction is in block %d, which this node has pruned: use an unpruned node"
+                                    .formatted(height));
+        }
+        return block.get().block();
     }
 }

@@ -94,10 +94,10 @@ record TransferMethod(NodeQuery node) {
     private static void requireNoGap(Optional<TransactionLocation> after, long lowest)
             throws CallException {
         if (lowest > 1 && after.map(TransactionLocation::height).orElse(0L) < lowest) {
-            throw new CallException(
-                    ErrorCode.NOT_FOUND,
-                    "this node has pruned the blocks below %d: use an unpruned node, or start after %d:0"
-                            .formatted(lowest, lowest));
+            throw new PrunedHistory(lowest)
+                    .pruned(
+                            "this node has pruned the blocks below %d: use an unpruned node, or start after %d:0"
+                                    .formatted(lowest, lowest));
         }
     }
 

@@ -40,7 +40,14 @@ class FinalRegistrationTest {
     private static final Signature PROOF = Signature.fromHex("22".repeat(64));
     private static final Address OWNER = Address.parse(FakeMoney.OWNER);
     private static final List<Member> VOTERS =
-            Stream.of("04", "05", "06").map(key -> new Member(PublicKey.fromHex(key.repeat(32)), MasternodeTier.FREE, FakeMoney.OWNER, "voter-" + key)).toList();
+            Stream.of("04", "05", "06")
+                    .map(key ->
+                            new Member(
+                                    PublicKey.fromHex(key.repeat(32)),
+                                    MasternodeTier.FREE,
+                                    FakeMoney.OWNER,
+                                    "voter-" + key))
+                    .toList();
 
     private int made;
 
@@ -54,15 +61,27 @@ class FinalRegistrationTest {
             Membership membership = Membership.genesis(genesis.memberSet());
             List<OutPoint> deposits = new ArrayList<>();
             for (int height = 0; height < 3; height++) {
-                List<Transaction> changes = Stream.generate(() -> anyChange(random, deposits)).limit(random.nextInt(4)).toList();
+                List<Transaction> changes =
+                        Stream.generate(() -> anyChange(random, deposits))
+                                .limit(random.nextInt(4))
+                                .toList();
                 FinalRegistration predicted = of(membership, true, changes);
 
-                Block block = BlockBuilder.next(genesis, ChainState.genesis(genesis), membership, new BlockTerms(RuleSet.of(rules).orElseThrow()), changes, 0);
+                Block block =
+                        BlockBuilder.next(
+                                genesis,
+                                ChainState.genesis(genesis),
+                                membership,
+                                new BlockTerms(RuleSet.of(rules).orElseThrow()),
+                                changes,
+                                0);
                 FinalRegistration before = of(membership, true, List.of());
                 membership = membership.after(block, genesis.type(), genesis.admission());
 
                 assertThat(of(membership, true, List.of()))
-                        .isEqualTo(new FinalRegistration(predicted.member(), predicted.deposit(), false));
+                        .isEqualTo(
+                                new FinalRegistration(
+                                        predicted.member(), predicted.deposit(), false));
                 assertThat(predicted.awaitsBlock() || predicted.equals(before)).isTrue();
             }
         }
@@ -74,23 +93,38 @@ class FinalRegistrationTest {
         Transaction change = transaction(coin(), leave(), join("renamed"));
 
         assertThat(of(membership, false, List.of(change)))
-                .isEqualTo(new FinalRegistration(Optional.of(member("first")), Optional.empty(), false));
+                .isEqualTo(
+                        new FinalRegistration(
+                                Optional.of(member("first")), Optional.empty(), false));
         assertThat(of(membership, true, List.of(change)))
-                .isEqualTo(new FinalRegistration(Optional.of(member("renamed")), Optional.of(new OutPoint(change.txid(), 1)), true));
+                .isEqualTo(
+                        new FinalRegistration(
+                                Optional.of(member("renamed")),
+                                Optional.of(new OutPoint(change.txid(), 1)),
+                                true));
     }
 
     @Test
     void aChangeThatArrivedBeforeItsAncestorStillFollowsIt() {
         Transaction first = transaction(coin(), join("first"), Bytes.utf8(FakeMoney.OWNER));
-        Transaction between = transaction(new OutPoint(first.txid(), 1), Bytes.utf8(FakeMoney.OWNER));
+        Transaction between =
+                transaction(new OutPoint(first.txid(), 1), Bytes.utf8(FakeMoney.OWNER));
         Transaction last = transaction(new OutPoint(between.txid(), 0), leave(), join("last"));
 
-        assertThat(of(Membership.genesis(genesis(false).memberSet()), true, List.of(last, first, between)).member())
+        assertThat(
+                        of(
+                                        Membership.genesis(genesis(false).memberSet()),
+                                        true,
+                                        List.of(last, first, between))
+                                .member())
                 .contains(member("last"));
     }
 
     private Transaction anyChange(Random random, List<OutPoint> deposits) {
-        OutPoint input = deposits.isEmpty() || random.nextBoolean() ? coin() : deposits.remove(random.nextInt(deposits.size()));
+        OutPoint input =
+                deposits.isEmpty() || random.nextBoolean()
+                        ? coin()
+                        : deposits.remove(random.nextInt(deposits.size()));
         List<Bytes> scripts = new ArrayList<>();
         if (random.nextInt(3) == 0) {
             scripts.add(leave());
@@ -104,9 +138,16 @@ class FinalRegistrationTest {
         return change;
     }
 
-    private static FinalRegistration of(Membership membership, boolean isFinal, List<Transaction> mempool) {
-        List<PendingView> views = mempool.stream().map(one -> new PendingView(one.txid(), one, 1, 0, Instant.EPOCH, 0, 1, isFinal)).toList();
-        return FinalRegistration.of(KEY, new NodeQuery.Registry(membership, views), NetworkType.TESTNET);
+    private static FinalRegistration of(
+            Membership membership, boolean isFinal, List<Transaction> mempool) {
+        List<PendingView> views =
+                mempool.stream()
+                        .map(one ->
+                                new PendingView(
+                                        one.txid(), one, 1, 0, Instant.EPOCH, 0, 1, isFinal))
+                        .toList();
+        return FinalRegistration.of(
+                KEY, new NodeQuery.Registry(membership, views), NetworkType.TESTNET);
     }
 
     private static Genesis genesis(boolean hasKey) {
@@ -114,7 +155,14 @@ class FinalRegistrationTest {
         if (hasKey) {
             members.add(member("first"));
         }
-        return new Genesis("test", NetworkType.TESTNET, 2, 1_764_547_200, AdmissionRule.FREE, members, List.of());
+        return new Genesis(
+                "test",
+                NetworkType.TESTNET,
+                2,
+                1_764_547_200,
+                AdmissionRule.FREE,
+                members,
+                List.of());
     }
 
     private static Member member(String name) {
@@ -134,6 +182,11 @@ class FinalRegistrationTest {
     }
 
     private static Transaction transaction(OutPoint input, Bytes... scripts) {
-        return new Transaction(1, List.of(new TxInput(input, Bytes.EMPTY, 0)), Stream.of(scripts).map(script -> new TxOutput(0, script)).toList(), 0, 0);
+        return new Transaction(
+                1,
+                List.of(new TxInput(input, Bytes.EMPTY, 0)),
+                Stream.of(scripts).map(script -> new TxOutput(0, script)).toList(),
+                0,
+                0);
     }
 }

@@ -207,8 +207,9 @@ class MethodVectorsTest {
         answer.findParents("seat")
                 .forEach(
                         masternode -> ((ObjectNode) masternode).remove(List.of("seat", "node_id")));
-        answer.findParents("locked_collateral").forEach(one -> ((ObjectNode) one).remove("locked_collateral"));
- answer.findParents("sizefee").forEach(info -> ((ObjectNode) info).remove("sizefee"));
+        answer.findParents("locked_collateral")
+                .forEach(one -> ((ObjectNode) one).remove("locked_collateral"));
+        answer.findParents("sizefee").forEach(info -> ((ObjectNode) info).remove("sizefee"));
         if (answer.path("error") instanceof ObjectNode error) {
             assertThat(error.remove("data").path("reason").isTextual()).isTrue();
         }

@@ -100,7 +100,7 @@ class ParameterEffectTest {
                 new Pair("getrawtransaction.verbose", "false", "true", "'txid':" + TXID),
                 new Pair("sendrawtransaction.hex", payment, coinbase),
                 new Pair(BEFORE_THE_PAYMENT, "10", "0.00000001", "'hex':" + payment),
- new Pair("getrawmempool.verbose", "false", "true"),
+                new Pair("getrawmempool.verbose", "false", "true"),
                 new Pair("getfinalityproof.txid", TXID, UNKNOWN),
                 new Pair("getutxostate.txid", TXID, UNKNOWN),
                 new Pair("getutxostate.vout", "0", "1", "'txid':" + TXID),
@@ -113,8 +113,11 @@ class ParameterEffectTest {
                         "getmasternode.public_key",
                         "'" + FakeNode.GOLD.publicKey().toHex() + "'",
                         UNKNOWN),
-                new Pair("getregistration.public_key", "'" + FakeNode.GOLD.publicKey().toHex() + "'", UNKNOWN),
- new Pair("previewrecovery.survivors", "[]", "[" + UNKNOWN + "]"),
+                new Pair(
+                        "getregistration.public_key",
+                        "'" + FakeNode.GOLD.publicKey().toHex() + "'",
+                        UNKNOWN),
+                new Pair("previewrecovery.survivors", "[]", "[" + UNKNOWN + "]"),
                 new Pair("declarerecovery.survivors", "[]", "[" + UNKNOWN + "]"),
                 new Pair("previewrecovery.offset", "0", "1", "'survivors':[]"),
                 new Pair("declarerecovery.offset", "0", "1", "'survivors':[]"),
@@ -162,14 +165,17 @@ class ParameterEffectTest {
         node.ledger().addHistory();
         call("subscribe", "['masternodes']");
         call("declarerecovery", "[[]]");
-        if (!pair.parameter().equals(BEFORE_THE_PAYMENT)) { call( "sendrawtransaction",
-                DOCUMENT.method("sendrawtransaction")
-                        .orElseThrow()
-                        .examples()
-                        .getFirst()
-                        .parameters()
-                        .toString()); }
- String[] name = pair.parameter().split("\\.", 2);
+        if (!pair.parameter().equals(BEFORE_THE_PAYMENT)) {
+            call(
+                    "sendrawtransaction",
+                    DOCUMENT.method("sendrawtransaction")
+                            .orElseThrow()
+                            .examples()
+                            .getFirst()
+                            .parameters()
+                            .toString());
+        }
+        String[] name = pair.parameter().split("\\.", 2);
         String others = pair.others();
         JsonNode answer =
                 call(
