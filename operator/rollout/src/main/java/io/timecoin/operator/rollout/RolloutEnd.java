@@ -28,8 +28,7 @@ final class RolloutEnd {
                 "%s runs on %s after %s in %s; %s missed"
                         .formatted(
                                 rollout.image(),
-                                MessageText.count(
-                                        context.network().masternodes().size(), "masternode"),
+                                RolloutText.nodes(context.input().spec(), context.network().masternodes().size()),
                                 MessageText.count(rollout.wave(), "wave"),
                                 MessageText.of(
                                         Duration.between(rollout.startedAt(), context.now())),

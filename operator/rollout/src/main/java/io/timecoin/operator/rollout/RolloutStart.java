@@ -148,9 +148,7 @@ final class RolloutStart {
                                 "%s rolls out to %s %s%s"
                                         .formatted(
                                                 context.current().image(),
-                                                MessageText.count(
-                                                        waves.stream().mapToInt(List::size).sum(),
-                                                        "masternode"),
+                                                RolloutText.nodes(context.input().spec(), waves.stream().mapToInt(List::size).sum()),
                                                 how,
                                                 context.input().isHalted() && !firstStart
                                                         ? ": the chain has halted already"

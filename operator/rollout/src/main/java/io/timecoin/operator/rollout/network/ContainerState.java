@@ -61,6 +61,9 @@ public sealed interface ContainerState {
      */
     record Refused(String message) implements ContainerState {}
 
+    /** The reason of a local masternode that its owner keeps down. */
+    String STOPPED_BY_OWNER = "stopped by timenet stop";
+
     /** The reason of a container that crashes repeatedly. */
     String CRASH_LOOP = "CrashLoopBackOff";
 

@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
@@ -115,10 +116,19 @@ public final class QuorumBudget {
                         : ADVICE);
     }
 
-    /** Describes a lost quorum, and what to do about it. */
+    /** Describes a lost quorum, and what to do about it: the cheapest cure first, because a recovery cannot be undone. */
     public static String describeWithAdvice(Network network) {
+        ContainerState byOwner = new ContainerState.Stopped(ContainerState.STOPPED_BY_OWNER);
+        List<String> stopped =
+                notLive(network)
+                        .filter(one -> one.container().equals(byOwner))
+                        .map(Masternode::name)
+                        .toList();
         return describe(network)
-                + "; if they are gone for good, see timenet recover in docs/disaster-recovery.md";
+                + (stopped.isEmpty()
+                        ? "; bring them back"
+                        : "; start them with timenet start " + String.join(" ", stopped))
+                + "; only if they are gone for good, see timenet recover in docs/disaster-recovery.md";
     }
 
     private static String describe(NodeLiveness liveness) {

@@ -18,6 +18,7 @@ import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,7 +94,12 @@ record HealthConditions(ReconcileContext context, Network network) {
         List<String> silent = Members.silent(network, context.input().blockInterval());
         if (context.input().isHalted()) {
             ChainStatus chain = context.input().chain().status();
-            String since = "height %d since %s".formatted(chain.height(), chain.advancedAt());
+            String since =
+                    "height "
+                            + chain.height()
+                            + Optional.ofNullable(chain.advancedAt())
+                                    .map(at -> " since " + at.truncatedTo(ChronoUnit.SECONDS))
+                                    .orElse("");
             return no(type, ConditionReason.BLOCKS_STOPPED, since);
         }
         if (network.head().isEmpty()) {
@@ -211,7 +217,7 @@ record HealthConditions(ReconcileContext context, Network network) {
                     ConditionReason.MASTERNODES_DOWN,
                     "down: " + MessageText.abbreviate(down));
         }
-        return no(type, ConditionReason.AS_EXPECTED, "no manual action is needed");
+        return no(type, ConditionReason.AS_EXPECTED, "no masternode is down, and no rollout has failed");
     }
 
     private static String nameWithProgress(Masternode down) {

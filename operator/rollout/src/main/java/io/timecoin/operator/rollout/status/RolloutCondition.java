@@ -32,8 +32,8 @@ final class RolloutCondition {
                         no(
                                 ConditionType.ROLLOUT_COMPLETE,
                                 reason(rollout, waitReason),
-                                message(rollout)
-                                        + unrevertable(context, rollout)
+                                (waitReason == WaitReason.PAUSED && RolloutPhase.isActive(rollout) ? paused(rollout) : message(rollout))
+ + unrevertable(context, rollout)
                                         + pendingRestart(context, rollout)));
     }
 
@@ -91,6 +91,11 @@ final class RolloutCondition {
             case RolloutPhase.RolledBack _ -> ConditionReason.ROLLED_BACK;
             case RolloutPhase.Failed _ -> ConditionReason.FAILED;
         };
+    }
+
+    private static String paused(RolloutStatus rollout) {
+        return Phases.summary(rollout)
+                + ": the rollout is paused; to resume it, set spec.rollout.paused to false";
     }
 
     private static String message(RolloutStatus rollout) {

@@ -113,7 +113,7 @@ record SeatConditions(Network network, Instant now) {
             return no(
                     type,
                     ConditionReason.TOO_FEW_SEATS,
-                    "with %s the chain tolerates no faulty voter (f = 0); add or endorse masternodes until it has %d"
+                    "with %s the chain tolerates no dishonest voter (f = 0); add or endorse masternodes until it has %d"
                             .formatted(MessageText.count(taken, "seat"), TOLERANT_SEATS));
         }
         if (taken == TOLERANT_SEATS && !absent.isEmpty()) {

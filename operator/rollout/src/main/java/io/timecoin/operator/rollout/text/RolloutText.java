@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout.text;
 
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import java.util.List;
 import java.util.Objects;
@@ -25,5 +27,11 @@ public final class RolloutText {
     public static String failure(RolloutStatus rollout) {
         String cause = Objects.requireNonNullElse(rollout.failure(), "");
         return change(rollout) + (rollout.abortedAt() == null ? " failed: " : " was ") + cause;
+    }
+
+    /** Counts some of a network's nodes. They are called masternodes unless the network has only full nodes. */
+    public static String nodes(TimeNetworkSpec spec, int count) {
+        boolean onlyFollows = spec.masternodes().stream().allMatch(pool -> pool.tier() == Tier.NONE);
+        return MessageText.count(count, onlyFollows ? "full node" : "masternode");
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.status.DiskSpace;
+import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -218,6 +219,12 @@ public final class FakeNetwork {
 
     public void stop(String name) {
         node(name).stopped = true;
+    }
+
+    /** Stops a masternode as {@code timenet stop} does. */
+    public void stopByOwner(String name) {
+        stop(name);
+        node(name).stopReason = ContainerState.STOPPED_BY_OWNER;
     }
 
     public void start(String name) {

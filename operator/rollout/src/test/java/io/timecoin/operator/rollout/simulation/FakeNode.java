@@ -33,6 +33,7 @@ final class FakeNode {
     int instances;
     int restarts;
     boolean stopped = true;
+    String stopReason = "stopped";
     boolean hibernated;
     boolean hidden;
     boolean imageMissing;
@@ -112,7 +113,7 @@ final class FakeNode {
 
     ContainerState container(Instant now) {
         if (stopped || hostBroken) {
-            return new ContainerState.Stopped("stopped");
+            return new ContainerState.Stopped(stopReason);
         }
         if (imageMissing) {
             return new ContainerState.Waiting("ImagePullBackOff");

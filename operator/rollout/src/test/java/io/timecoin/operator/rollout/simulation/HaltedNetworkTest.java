@@ -27,7 +27,7 @@ class HaltedNetworkTest {
         assertThat(FailureTest.condition(scenario, "Ready").getMessage())
                 .isEqualTo(
                         "quorum: 2 of 4 masternodes live, needs 3; gold-0 (down), silver-0 (down)"
-                                + "; if they are gone for good, see timenet recover in docs/disaster-recovery.md");
+                                + "; bring them back; only if they are gone for good, see timenet recover in docs/disaster-recovery.md");
         assertThat(scenario.status().phase()).isEqualTo(Phase.DEGRADED);
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
@@ -38,6 +38,17 @@ class HaltedNetworkTest {
                 .isEqualTo(
                         "time-node:1.0.1 rolls out to 4 masternodes all at once: the chain has halted already");
         assertThat(scenario.eventMessages(EventReason.QUORUM_REGAINED)).hasSize(1);
+    }
+
+    @Test
+    void masternodesThatTheirOwnerStoppedAreToBeStartedBeforeARecoveryIsTried() {
+        Scenario scenario = Scenario.running(FOUR);
+        scenario.network.stopByOwner("gold-0");
+        scenario.network.stopByOwner("silver-0");
+        scenario.run(Duration.ofMinutes(1));
+
+        assertThat(FailureTest.condition(scenario, "Degraded").getMessage())
+                .contains("; start them with timenet start gold-0 silver-0; only if they are gone");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.Kstatus;
 import io.timecoin.operator.rollout.status.UnhealthyConditions;
 import java.time.Duration;
@@ -49,6 +50,8 @@ class KstatusTest {
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(summary(scenario.status())).isEqualTo("Reconciling Paused");
+        assertThat(ConditionType.ROLLOUT_COMPLETE.findIn(scenario.status()).orElseThrow().getMessage())
+                .endsWith(": the rollout is paused; to resume it, set spec.rollout.paused to false");
         assertThat(UnhealthyConditions.of(scenario.status()))
                 .extracting(Condition::getType, Condition::getReason)
                 .contains(tuple("RolloutComplete", "Paused"))

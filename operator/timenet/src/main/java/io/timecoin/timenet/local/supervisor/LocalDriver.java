@@ -197,7 +197,7 @@ public final class LocalDriver implements AutoCloseable {
         }
         if (facts.stopped()) {
             return new ContainerState.Stopped(
-                    node.isHibernated() ? "hibernated" : "stopped by timenet stop");
+                    node.isHibernated() ? "hibernated" : ContainerState.STOPPED_BY_OWNER);
         }
         if (facts.wanted().isEmpty()) {
             return new ContainerState.Stopped("never started");
