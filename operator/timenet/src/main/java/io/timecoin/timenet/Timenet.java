@@ -26,6 +26,6 @@ public final class Timenet {
     public static int run(CliContext context, String... arguments) {
         List<String> words = CommandTree.withHelpAsOption(List.of(arguments));
         return context.terminal()
-                .execute(TimenetCommand.commandLine(context, words), words.toArray(String[]::new));
+                .execute(TimenetCommand.commandLine(context, words), TimenetCommand.HELP, words);
     }
 }

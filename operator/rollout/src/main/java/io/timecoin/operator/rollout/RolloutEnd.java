@@ -28,7 +28,9 @@ final class RolloutEnd {
                 "%s runs on %s after %s in %s; %s missed"
                         .formatted(
                                 rollout.image(),
-                                RolloutText.nodes(context.input().spec(), context.network().masternodes().size()),
+                                RolloutText.nodes(
+                                        context.input().spec(),
+                                        context.network().masternodes().size()),
                                 MessageText.count(rollout.wave(), "wave"),
                                 MessageText.of(
                                         Duration.between(rollout.startedAt(), context.now())),

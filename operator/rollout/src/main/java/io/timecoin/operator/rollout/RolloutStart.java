@@ -148,7 +148,9 @@ final class RolloutStart {
                                 "%s rolls out to %s %s%s"
                                         .formatted(
                                                 context.current().image(),
-                                                RolloutText.nodes(context.input().spec(), waves.stream().mapToInt(List::size).sum()),
+                                                RolloutText.nodes(
+                                                        context.input().spec(),
+                                                        waves.stream().mapToInt(List::size).sum()),
                                                 how,
                                                 context.input().isHalted() && !firstStart
                                                         ? ": the chain has halted already"

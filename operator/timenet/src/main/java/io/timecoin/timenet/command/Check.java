@@ -133,6 +133,9 @@ final class Check implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        context.terminal()
+                .onInterrupt(
+                        "the check stops; the command ends once it has deleted any network that it created");
         CheckRun.Plan plan = plan();
         try (Platform platform = on.open(context)) {
             TestBed bed =

@@ -2,10 +2,12 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.testnet.ComposeProject;
@@ -48,6 +50,7 @@ final class Compose implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         Optional<PortBlock> ports =
                 portBase == 0 ? Optional.empty() : Optional.of(new PortBlock(portBase));
         TimeNetwork wanted = file.read(context, network.name());
@@ -59,12 +62,19 @@ final class Compose implements Callable<Integer> {
                     output
                             + " exists and may hold the keys of a chain; remove it, or choose another --output");
         }
+        context.terminal()
+                .onInterrupt(
+                        "nothing was started; if %s was written, it holds new keys"
+                                .formatted(output));
         Files.createDirectories(output.toAbsolutePath().getParent());
         StateFiles.createSecret(output, project);
         context.terminal()
-                .print(
+                .printText(
                         "wrote %s; docker compose -f %s up -d starts it from the image %s"
-                                .formatted(output, output, wanted.getSpec().image()));
+                                .formatted(
+                                        output,
+                                        PrintedCommand.quote(output.toString()),
+                                        wanted.getSpec().image()));
         return ExitCode.OK.number();
     }
 }

@@ -11,6 +11,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.platform.ManifestLoader;
@@ -30,29 +31,40 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
 
     private static final Duration POLL = Duration.ofMillis(200);
 
+    private static final String CONTINUES =
+            "deregistration continues: repeat this command, cancel with timenet up FILE, or pass --force";
+
     /**
      * Waits until no other owner depends on this network's masternodes.
      *
      * @throws CommandException if deregistration is refused or times out
      */
     void run(WaitLimit limit) throws IOException, InterruptedException {
-        TimeNetwork before = network.desired();
-        if (!isNeeded(before, network.status())) {
-            return;
+        Progress progress = new Progress(terminal);
+        try {
+            // Reading the status wakes an idle supervisor, which may take seconds.
+            if (terminal.canRedraw()) {
+                progress.show("checking whether other owners depend on " + network.name());
+            }
+            TimeNetwork before = network.desired();
+            if (isNeeded(before, network.status())) {
+                begin(progress);
+                await(progress, limit, before.getSpec().deregistered());
+            }
+        } finally {
+            progress.clear();
         }
+    }
+
+    private void begin(Progress progress) throws IOException {
         requireManaged();
+        terminal.onInterrupt("nothing was removed, and " + CONTINUES);
         setDeregistered(true);
         if (!network.desired().getSpec().deregistered()) {
             throw refusal("the cluster's operator does not know spec.deregistered; upgrade it");
         }
-        terminal.printErr(
+        progress.printLine(
                 network.name() + " shares its chain: deregistering its masternodes first");
-        Progress progress = new Progress(terminal);
-        try {
-            await(progress, limit, before.getSpec().deregistered());
-        } finally {
-            progress.clear();
-        }
     }
 
     /** A pending registration counts too: it takes effect even if its node has been deleted. */
@@ -96,10 +108,18 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
             if (clock.instant().isAfter(deadline)) {
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
-                        "not done after %d s: %s. Nothing was removed, and deregistration continues: repeat this command, cancel with timenet up FILE, or pass --force"
-                                .formatted(Duration.between(start, deadline).toSeconds(), state));
+                        "not done after %d s: %s. Nothing was removed, and %s"
+                                .formatted(
+                                        Duration.between(start, deadline).toSeconds(),
+                                        state,
+                                        CONTINUES));
             }
-            progress.show(state);
+            progress.show(
+                    terminal.canRedraw()
+                            ? MessageText.roughly(Duration.between(start, clock.instant()))
+                                    + " · "
+                                    + state
+                            : state);
             Thread.sleep(POLL);
         }
     }

@@ -3,7 +3,10 @@ package io.timecoin.timenet.command;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Interrupts;
+import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.platform.NetworkClient;
@@ -20,6 +23,8 @@ import picocli.CommandLine.Option;
 final class Down extends NetworkCommand {
 
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
+
+    @Mixin private final NetworkArgument named = new NetworkArgument();
 
     @Option(
             names = "--data",
@@ -39,6 +44,12 @@ final class Down extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
+        network.takeArgument(named.name());
+        if (data && named.name().isPresent()) {
+            throw CommandException.badInput(
+                    "nothing was changed; --data takes the network only as an option: timenet down --data");
+        }
         if (force && !data) {
             throw CommandException.badInput("--force goes with --data only");
         }
@@ -55,7 +66,22 @@ final class Down extends NetworkCommand {
         if (data && !force) {
             new Deregistration(client, context.terminal(), context.clock()).run(limit);
         }
-        context.terminal().print(client.shutDown(data));
+        context.terminal().onInterrupt(unfinished(client));
+        if (context.terminal().interactive()) {
+            context.terminal()
+                    .printErr((data ? "stopping and deleting " : "stopping ") + client.name());
+        }
+        context.terminal().printText(client.shutDown(data));
         return ExitCode.OK.number();
+    }
+
+    /** A cluster deletes the TimeNetwork first, after which the command finds no network to repeat with. */
+    private String unfinished(NetworkClient client) {
+        if (on.kind() != PlatformOption.Kind.LOCAL) {
+            return "the cluster may be deleting %s, and its volumes and keys may remain; repeat the command, and check with kubectl -n %s get tnet,pod,pvc,secret"
+                    .formatted(client.name(), client.location());
+        }
+        return "%s may be %s in part, and nothing continues; repeat the command to finish"
+                .formatted(client.name(), data ? "stopped and deleted" : "stopped");
     }
 }

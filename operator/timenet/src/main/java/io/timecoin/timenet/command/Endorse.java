@@ -4,6 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
@@ -39,6 +40,7 @@ final class Endorse extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws IOException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         List<String> ids = EndorsementChange.parse(nodeIds);
         NetworkClient client = platform.network(network.name());
         TimeNetwork desired = client.desired();
@@ -47,9 +49,12 @@ final class Endorse extends NetworkCommand {
                         ? EndorsementChange.withdraw(desired.getSpec(), client.status(), ids)
                         : EndorsementChange.endorse(desired.getSpec(), client.status(), ids);
         if (!change.endorsed().equals(desired.getSpec().endorse())) {
+            context.terminal()
+                    .onInterrupt(
+                            "spec.endorse may have the change; it is safe to repeat the command");
             store(client, new ManifestLoader().withEndorsed(desired, change.endorsed()));
         }
-        change.report().forEach(context.terminal()::print);
+        change.report().forEach(context.terminal()::printText);
         return ExitCode.OK.number();
     }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -47,11 +48,21 @@ public record FailureHandler(Terminal terminal) implements IExecutionExceptionHa
     }
 
     private static CommandException explain(IOException failure) {
+        if (failure instanceof NoSuchFileException missing) {
+            return new CommandException(
+                    ExitCode.FAILED,
+                    missing.getFile() + " does not exist; it may have been moved or deleted",
+                    failure);
+        }
         String reason =
                 switch (failure) {
                     case AccessDeniedException denied ->
                             "no permission to write " + denied.getFile();
-                    case FileSystemException file -> file.getFile() + ": " + file.getReason();
+                    case FileSystemException file ->
+                            file.getFile()
+                                    + ": "
+                                    + Objects.requireNonNullElse(
+                                            file.getReason(), file.getClass().getSimpleName());
                     default -> String.valueOf(failure.getMessage());
                 };
         return new CommandException(

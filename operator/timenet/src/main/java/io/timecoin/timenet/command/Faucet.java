@@ -8,8 +8,10 @@ import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timenet.command.option.NetworkCommand;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
+import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
@@ -39,13 +41,22 @@ final class Faucet extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws RpcException, InterruptedException {
-        long units = InputParser.amount(amount);
-        try (Funds funds = platform.network(network.name()).funds();
+        context.terminal().onInterrupt("nothing was sent");
+        boolean isSwapped = isAddress(amount) && !isAddress(receiver);
+        long units = InputParser.amount(isSwapped ? receiver : amount);
+        NetworkClient paying = platform.network(network.name());
+        try (Funds funds = paying.funds();
                 Funds.Hold _ = funds.lock();
                 RpcClient client = funds.client()) {
             GenesisFunds treasury = GenesisFunds.of(funds.key(), client);
-            PendingSpend spend = prepare(treasury, receiver(treasury), units);
-            return reportOutcome(treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)));
+            Address to = receiver(isSwapped ? amount : receiver, treasury);
+            PendingSpend spend = prepare(treasury, to, units, paying);
+            context.terminal()
+                    .onInterrupt(
+                            "the payment may have been sent, and may still become final; "
+                                    + howToCheck(spend));
+            return reportOutcome(
+                    treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)), spend);
         }
     }
 
@@ -57,19 +68,37 @@ final class Faucet extends NetworkCommand {
         }
     }
 
-    private static PendingSpend prepare(GenesisFunds treasury, Address to, long units)
+    /** Tells an address, also a mistyped one, from an amount, so that they may come in either order. */
+    private static boolean isAddress(String text) {
+        return InputParser.token(text).matches("TIME\\w{25,}");
+    }
+
+    private String howToCheck(PendingSpend spend) {
+        return "before you repeat the command, check it with time-cli finality "
+                + (on.kind() == PlatformOption.Kind.LOCAL ? "" : "--rpc-url URL ")
+                + spend.txid().toHex();
+    }
+
+    private static PendingSpend prepare(
+            GenesisFunds treasury, Address to, long units, NetworkClient paying)
             throws RpcException, InterruptedException {
         try {
             return treasury.prepare(List.of(to), units);
         } catch (WalletException e) {
-            throw CommandException.failed("the faucet has insufficient funds: " + e.getMessage());
+            throw CommandException.failed(
+                    paying.desired().getSpec().chain().join() == null
+                            ? "the faucet has insufficient funds: " + e.getMessage()
+                            : "%s has joined another owner's chain, so it has no faucet; ask that owner for coins"
+                                    .formatted(paying.name()));
         }
     }
 
-    private int reportOutcome(Optional<GenesisFunds.Finality> outcome) {
+    private int reportOutcome(Optional<GenesisFunds.Finality> outcome, PendingSpend spend) {
         if (outcome.isEmpty()) {
             context.terminal()
-                    .printErr("sent, but not final after " + FINALITY_TIMEOUT.toSeconds() + " s");
+                    .printErr(
+                            "sent, but not final after %d s; %s"
+                                    .formatted(FINALITY_TIMEOUT.toSeconds(), howToCheck(spend)));
             return ExitCode.TIMED_OUT.number();
         }
         GenesisFunds.Finality finality = outcome.get();
@@ -83,8 +112,8 @@ final class Faucet extends NetworkCommand {
         return ExitCode.OK.number();
     }
 
-    private Address receiver(GenesisFunds treasury) {
-        Address to = InputParser.address(receiver);
+    private static Address receiver(String text, GenesisFunds treasury) {
+        Address to = InputParser.address(text);
         if (to.network() != treasury.genesis().type()) {
             throw CommandException.badInput(to + " is an address of another network");
         }

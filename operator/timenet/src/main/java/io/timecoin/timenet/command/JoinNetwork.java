@@ -2,11 +2,14 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.api.JoinLine;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.local.ImageSource;
+import io.timecoin.timenet.output.NetworkHints;
 import io.timecoin.timenet.platform.ManifestLoader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,21 +104,35 @@ final class JoinNetwork implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         JoinLine chain = chain();
         Path path = file.orElseGet(() -> Path.of(name + ".yaml"));
+        context.terminal().completeHints(hints()::complete);
+        String apply = "timenet up " + PrintedCommand.quote(path.toString());
         if (Files.exists(path)) {
             throw CommandException.badInput(
-                    "%s exists already: edit it, then apply it with timenet up %s; or delete it to join afresh"
-                            .formatted(path, path));
+                    "%s exists already: edit it, then apply it with %s; or delete it to join afresh"
+                            .formatted(path, apply));
         }
         if (masternodes < 0) {
             throw CommandException.badInput("--masternodes: 0 or more, not " + masternodes);
         }
+        context.terminal()
+                .onInterrupt(
+                        "no network was created; if %s was written, delete it and repeat the command"
+                                .formatted(path));
         Files.writeString(
                 path, text(chain), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-        context.terminal().printErr(path + " was written; apply later edits with timenet up");
+        context.terminal().printErr(path + " was written; apply later edits with " + apply);
         List<String> up = up(path, chain);
         return TimenetCommand.commandLine(context, up).execute(up.toArray(String[]::new));
+    }
+
+    /** The manifest names the network. */
+    private NetworkHints hints() {
+        return new NetworkHints(
+                Optional.empty(),
+                on.kind() == PlatformOption.Kind.LOCAL ? List.of() : on.arguments());
     }
 
     private JoinLine chain() {

@@ -5,6 +5,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.command.option.RemoteOption;
@@ -73,6 +74,7 @@ final class Load extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws Exception {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         require(rate >= 1 && rate <= 100_000, "--rate must be from 1 to 100000");
         require(seconds >= 1 && seconds <= 86_400, "--seconds must be from 1 to 86400");
         require(doubleSpends >= 0 && doubleSpends <= 1_000, "--double-spends: 0 to 1000");
@@ -89,6 +91,9 @@ final class Load extends NetworkCommand {
             if (untilEof) {
                 Thread.ofPlatform().daemon().name("until-eof").start(() -> stopAtEof(run));
             }
+            context.terminal()
+                    .onInterrupt(
+                            "the load has stopped without a report; the payments that it sent may still become final, and their coins do not return");
             LoadReport report = run.run();
             switch (format) {
                 case TEXT -> report.lines().forEach(context.terminal()::print);

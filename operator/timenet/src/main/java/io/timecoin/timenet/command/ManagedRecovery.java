@@ -17,6 +17,7 @@ import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
+import io.timecoin.timenet.recovery.RecoveryRun;
 import io.timecoin.timenet.recovery.RecoveryTarget;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,7 +48,7 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
         change(wanted);
         if (network.status().failedRevision() != null || !image.equals(network.status().image())) {
             new NetworkWait(context, network, WaitCondition.image(image), earlierEvents)
-                    .await(limit, () -> {});
+                    .awaitStep(limit, RecoveryRun.NOT_BEGUN);
         }
     }
 

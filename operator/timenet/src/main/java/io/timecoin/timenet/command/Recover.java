@@ -4,6 +4,7 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.RemoteOption;
 import io.timecoin.timenet.command.option.TimeoutOption;
@@ -95,6 +96,7 @@ final class Recover extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         if (withdraw && (dryRun || !lost.isEmpty() || image.isPresent() || file.isPresent())) {
             throw CommandException.badInput(
                     "--withdraw takes no --lost, --dry-run, --image or --file");

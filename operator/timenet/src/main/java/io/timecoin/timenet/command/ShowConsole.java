@@ -4,6 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.console.Console;
+import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.kubernetes.ForwardedConsole;
 import io.timecoin.timenet.kubernetes.KubernetesPlatform;
@@ -16,8 +17,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet console}, which prints the web console's URL and forwards or serves it if needed. */
 @Command(
@@ -28,8 +29,7 @@ import picocli.CommandLine.Parameters;
                         + "interrupted.")
 final class ShowConsole extends NetworkCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The network, as with -n.")
-    private Optional<String> name = Optional.empty();
+    @Mixin private final NetworkArgument named = new NetworkArgument();
 
     @Option(
             names = "--port",
@@ -44,6 +44,7 @@ final class ShowConsole extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
+        named.name().ifPresent(network::select);
         if (platform instanceof KubernetesPlatform cluster) {
             forward(cluster);
         } else {
@@ -53,7 +54,7 @@ final class ShowConsole extends NetworkCommand {
     }
 
     private void forward(KubernetesPlatform cluster) throws IOException, InterruptedException {
-        try (ForwardedConsole console = cluster.console(name.or(network::name), port.orElse(0))) {
+        try (ForwardedConsole console = cluster.console(network.name(), port.orElse(0))) {
             context.terminal().print(console.address().toString());
             awaitInterrupt();
         }
@@ -67,7 +68,7 @@ final class ShowConsole extends NetworkCommand {
     }
 
     private void showLocal() throws InterruptedException {
-        NetworkFolder shown = Networks.of(context).existing(name.or(network::name));
+        NetworkFolder shown = Networks.of(context).existing(network.name());
         if (port.isPresent()) {
             serve(shown, port.get());
             return;

@@ -6,12 +6,15 @@ import io.timecoin.cli.Screen;
 import io.timecoin.cli.Terminal.Capabilities;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.output.NetworkScreen;
+import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code timenet status}, which prints or watches a network's status. */
@@ -20,7 +23,11 @@ final class Status extends NetworkCommand {
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
-    @Option(names = "--watch", description = "Refresh every second.")
+    @Mixin private final NetworkArgument named = new NetworkArgument();
+
+    @Option(
+            names = {"-w", "--watch"},
+            description = "Refresh every second.")
     private boolean watch;
 
     @Option(
@@ -34,6 +41,7 @@ final class Status extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws InterruptedException {
+        network.takeArgument(named.name());
         NetworkClient shown = platform.network(network.name());
         if (watch && format == Format.TEXT && context.terminal().canRedraw()) {
             watch(shown);
@@ -57,7 +65,8 @@ final class Status extends NetworkCommand {
                         new NetworkScreen(
                                 shown.name(),
                                 shown.displayState(),
-                                shown.effectiveStatus(),
+                                StatusLines.withMessages(
+                                        shown.effectiveStatus(), context.terminal()::withHints),
                                 context.clock().instant(),
                                 shown.stoppedNodes());
                 screen.draw(

@@ -2,6 +2,10 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.cli.CommandTree;
+import io.timecoin.cli.HelpPage;
+import io.timecoin.cli.HelpPage.Entry;
+import io.timecoin.cli.HelpPage.Task;
+import io.timecoin.cli.UsageErrors;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.image.ImageBuildCommand;
@@ -19,6 +23,7 @@ import io.timecoin.timenet.command.rollout.Upgrade;
 import io.timecoin.timenet.command.rollout.Wait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -52,6 +57,51 @@ public final class TimenetCommand {
         "Networks are kept in $XDG_STATE_HOME/timenet, images in $XDG_DATA_HOME/timenet.",
     };
 
+    /** What {@code timenet --help} prints. The launcher runs the commands of a checkout. */
+    public static final HelpPage HELP =
+            new HelpPage(
+                    List.of(
+                            new Entry("up [FILE]", "Creates, updates or resumes a network"),
+                            new Entry(
+                                    "status [NAME]", "Shows its masternodes and what is unhealthy"),
+                            new Entry("upgrade IMAGE", "Rolls out another image in gated waves"),
+                            new Entry("down [NAME]", "Stops it, and keeps its keys and chain")),
+                    List.of(
+                            new Task("Change", "plan", "promote", "rollback", "wait", "image"),
+                            new Task("Inspect", "ls", "console", "logs", "report"),
+                            new Task("Share a chain", "join", "endorse"),
+                            new Task("Repair", "start", "node", "recover"),
+                            new Task("Test", "faucet", "load", "stop", "kill", "check", "compose"),
+                            new Task("In a checkout", "test", "sim", "bench", "release")),
+                    List.of(
+                            "timenet up",
+                            "timenet upgrade time-node:1.5.1",
+                            "timenet up --on kind -f manifests/networks/testnet.yaml"));
+
+    /** Words from other tools, and the commands that do their job. */
+    private static final Map<String, String> HABITS =
+            Map.ofEntries(
+                    Map.entry("apply", "up FILE"),
+                    Map.entry("create", "up FILE"),
+                    Map.entry("scale", "up FILE"),
+                    Map.entry("diff", "plan FILE"),
+                    Map.entry("get", "status"),
+                    Map.entry("describe", "status"),
+                    Map.entry("list", "ls"),
+                    Map.entry("ps", "status"),
+                    Map.entry("images", "image ls"),
+                    Map.entry("image list", "image ls"),
+                    Map.entry("update", "upgrade IMAGE"),
+                    Map.entry("undo", "rollback"),
+                    Map.entry("abort", "rollback"),
+                    Map.entry("restart", "kill NODE"),
+                    Map.entry("delete", "down --help"),
+                    Map.entry("destroy", "down --help"),
+                    Map.entry("backup", "node NODE backup DIR"),
+                    Map.entry("archive", "node NODE archive DIR"),
+                    Map.entry("restore", "node NODE restore --help"),
+                    Map.entry("inspect", "node NODE inspect"));
+
     private TimenetCommand() {}
 
     /**
@@ -60,14 +110,16 @@ public final class TimenetCommand {
      * @param others additional subcommands from other modules
      */
     public static CommandLine commandLine(CliContext context, CommandLine... others) {
-        CommandLine program = commands(context).commandLine(List.of());
+        CommandTree tree = commands(context);
+        CommandLine program = tree.commandLine(List.of());
         Stream.of(others).forEach(program::addSubcommand);
-        return configure(program, context);
+        return configure(program, tree, context);
     }
 
     /** Builds only the part of the command tree that these arguments need. */
     public static CommandLine commandLine(CliContext context, List<String> arguments) {
-        return configure(commands(context).commandLine(arguments), context);
+        CommandTree tree = commands(context);
+        return configure(tree.commandLine(arguments), tree, context);
     }
 
     private static CommandTree commands(CliContext context) {
@@ -112,9 +164,11 @@ public final class TimenetCommand {
         return CommandTree.of(new TimenetCommand(), commands);
     }
 
-    private static CommandLine configure(CommandLine program, CliContext context) {
+    private static CommandLine configure(
+            CommandLine program, CommandTree tree, CliContext context) {
         program.getCommandSpec().usageMessage().footer(FOOTER);
         return program.setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler(new UsageErrors(context.terminal(), tree, HABITS))
                 .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
     }
 }

@@ -4,9 +4,11 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Poller;
+import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.rollout.network.CatchUp;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.NetworkOption;
@@ -32,7 +34,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code timenet up}, which creates, updates or resumes a network. */
 @Command(
@@ -97,12 +101,15 @@ final class Up implements Callable<Integer> {
             description = "text, or json for the network's endpoints and credentials.")
     private Format format = Format.TEXT;
 
+    @Spec private CommandSpec spec = CommandSpec.create();
+
     Up(CliContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        network.completeHints(context, on);
         checkOptions();
         CurrentCluster cluster = new CurrentCluster(install, registry);
         try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
@@ -115,6 +122,9 @@ final class Up implements Callable<Integer> {
     private int apply(Platform platform) throws IOException, InterruptedException {
         WaitLimit limit = timeout.limit();
         Instant start = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+        context.terminal()
+                .onInterrupt(
+                        "the change may not be stored yet; it is safe to repeat " + commandLine());
         Optional<NetworkClient> resumed =
                 file.isGiven() ? Optional.empty() : platform.resume(network.name());
         if (resumed.isPresent()) {
@@ -125,10 +135,16 @@ final class Up implements Callable<Integer> {
                                     .formatted(running.name()));
             return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
         }
-        NetworkClient running =
-                platform.createOrUpdate(
-                        file.read(context, network.name()), file.path(context).toString());
+        TimeNetwork wanted = file.read(context, network.name());
+        network.select(wanted.getMetadata().getName());
+        NetworkClient running = platform.createOrUpdate(wanted, file.path(context).toString());
         return awaitNetwork(running, WaitCondition.spec(running.desired().getSpec()), start, limit);
+    }
+
+    private String commandLine() {
+        return spec.commandLine().getParseResult().originalArgs().stream()
+                .map(PrintedCommand::quote)
+                .collect(Collectors.joining(" ", "timenet ", ""));
     }
 
     private int awaitNetwork(

@@ -6,6 +6,7 @@ import io.timecoin.cli.Table;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.output.NetworkReport;
 import io.timecoin.timenet.platform.NetworkClient;
@@ -50,9 +51,13 @@ final class WriteReport extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         NetworkClient subject = platform.network(network.name());
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         Path target = file.orElseGet(() -> defaultFile(subject.name(), now));
+        context.terminal()
+                .onInterrupt(
+                        "the network is unchanged; %s is complete if it exists".formatted(target));
         print(write(context, platform, subject, target), target);
         return ExitCode.OK.number();
     }
@@ -94,7 +99,7 @@ final class WriteReport extends NetworkCommand {
     private void print(Report report, Path target) {
         switch (format) {
             case TEXT -> {
-                report.summary().forEach(context.terminal()::print);
+                context.terminal().printText(String.join("\n", report.summary()));
                 context.terminal().print("");
                 context.terminal().print("wrote " + target);
             }

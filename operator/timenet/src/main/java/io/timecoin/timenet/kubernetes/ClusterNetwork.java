@@ -138,11 +138,10 @@ record ClusterNetwork(
     @Override
     public String hint() {
         String kubectl = cluster.kubectlHint();
-        return "inspect with: timenet status --watch --on %s, timenet logs NODE -f --on %s, kubectl get tnet, kubectl describe tnet %s%s"
+        return "inspect with: timenet status --watch, timenet logs NODE -f, kubectl describe tnet %s -n %s%s"
                 .formatted(
-                        cluster.option(),
-                        cluster.option(),
                         name,
+                        namespace,
                         kubectl.isEmpty() ? "" : "\nfor kubectl, first run:\n" + kubectl);
     }
 

@@ -25,6 +25,9 @@ final class LoadAudit {
     private long next;
     private boolean isReachable;
 
+    /** Whether a node answered in the last read, but no longer had the next block. */
+    private boolean isHistoryMissing;
+
     /** Creates an audit of the blocks from height {@code first} on. */
     LoadAudit(List<Supplier<NodeAccess>> nodes, Ledger ledger, long first, Terminal terminal) {
         this.nodes = nodes;
@@ -37,6 +40,7 @@ final class LoadAudit {
     /** Reads the blocks added since the last call, from the first node that serves them. Returns whether one did. */
     boolean readNewBlocks() throws InterruptedException {
         isReachable = false;
+        isHistoryMissing = false;
         for (Supplier<NodeAccess> node : nodes) {
             try (RpcClient client = new RpcClient(node.get())) {
                 for (long head = client.call(Calls.blockCount()); next <= head; next++) {
@@ -45,6 +49,7 @@ final class LoadAudit {
                 isReachable = true;
                 break;
             } catch (RpcException e) {
+                isHistoryMissing |= e.reason().equals(RpcException.NOT_FOUND);
                 terminal.printErr(String.valueOf(e.getMessage()));
             }
         }
@@ -85,7 +90,11 @@ final class LoadAudit {
         List<String> violations = new ArrayList<>();
         ledger.violation().ifPresent(violations::add);
         if (!isReachable) {
-            violations.add("no node served its blocks at the end of the grace period");
+            violations.add(
+                    isHistoryMissing
+                            ? "history is missing: no node that answers has block %d, so later payments count as lost; keep one node unpruned"
+                                    .formatted(next)
+                            : "no node served its blocks at the end of the grace period");
         }
         double seconds =
                 (double) Math.max(1, counts.lastFinalNanos() - startNanos) / NANOS_PER_SECOND;

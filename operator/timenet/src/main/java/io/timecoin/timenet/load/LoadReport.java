@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.timecoin.cli.Table;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,11 +54,18 @@ public record LoadReport(
                 .toList();
     }
 
+    private String refusals() {
+        return new TreeMap<>(refused)
+                .entrySet().stream()
+                        .map(reason -> reason.getValue() + " " + reason.getKey())
+                        .collect(Collectors.joining(", "));
+    }
+
     private List<List<String>> rows() {
         return List.of(
                 List.of("submitted", Integer.toString(submitted)),
                 List.of("accepted", Integer.toString(accepted)),
-                List.of("refused", refused.isEmpty() ? "0" : refused.toString()),
+                List.of("refused", refused.isEmpty() ? "0" : refusals()),
                 List.of("final", Long.toString(finalized)),
                 List.of("in blocks", Integer.toString(confirmed)),
                 List.of("replaced by a double spend", Integer.toString(outdone)),

@@ -4,6 +4,7 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.cli.Plural;
 import io.timecoin.cli.Terminal;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
@@ -113,7 +114,8 @@ public final class LoadRun implements AutoCloseable {
         blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
         int coins = plan.coins(blockInterval);
         int keys = plan.owners(blockInterval);
-        terminal.printErr("creating %d coins for %d owners".formatted(coins, keys));
+        terminal.printErr(
+                "creating %s for %s".formatted(Plural.of(coins, "coin"), Plural.of(keys, "owner")));
         // The funding lock is held only until the test has its own coins.
         try (Funds.Hold _ = funds.lock()) {
             ready.addAll(new CoinSupply(treasury, COIN).create(coins, keys));

@@ -15,10 +15,13 @@ import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.local.state.DesiredState;
+import io.timecoin.timenet.output.NetworkHints;
+import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.Rollbacks;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +37,14 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
 
     @Override
     public TimeNetwork resource() {
-        return network.resource();
+        NetworkHints hints =
+                new NetworkHints(
+                        Optional.of(network.name())
+                                .filter(Networks.of(network.context())::needsName),
+                        List.of());
+        TimeNetwork resource = network.resource();
+        resource.setStatus(StatusLines.withMessages(resource.getStatus(), hints::complete));
+        return resource;
     }
 
     @Override

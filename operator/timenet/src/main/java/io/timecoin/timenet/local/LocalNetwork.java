@@ -237,11 +237,16 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     @Override
     public void showLog(String masternode, boolean follow)
             throws IOException, InterruptedException {
-        Path log = masternode(masternode).log();
+        NodeFolder node = masternode(masternode);
+        Path log = node.currentLog();
         if (!Files.exists(log)) {
-            throw CommandException.notFound(masternode + " has no log yet: it was never started");
+            throw CommandException.notFound(
+                    node.process().isEmpty()
+                            ? masternode + " has no log yet: it was never started"
+                            : "%s was moved or deleted; %s begins a new one at its next start"
+                                    .formatted(node.log(), masternode));
         }
-        new LogFile(log, context.terminal().out()).show(follow);
+        new LogFile(node::currentLog, context.terminal().out()).show(follow);
     }
 
     @Override
@@ -275,13 +280,13 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     public boolean start(String masternode) {
         if (!isSupervised()) {
             throw CommandException.notFound(
-                    "network %s is down; timenet up%s brings it up, %s included"
-                            .formatted(name(), arguments(), masternode));
+                    "network %s is down; timenet up brings it up, %s included"
+                            .formatted(name(), masternode));
         }
         if (Hibernation.isHibernated(status(), masternode)) {
             throw CommandException.failed(
-                    "%s is hibernated: remove it from spec.hibernate, or set spec.hibernated to false, then run timenet up FILE%s"
-                            .formatted(masternode, arguments()));
+                    "%s is hibernated: remove it from spec.hibernate, or set spec.hibernated to false, then run timenet up FILE"
+                            .formatted(masternode));
         }
         NodeFolder node = masternode(masternode);
         int slot = node.slot();

@@ -45,7 +45,7 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
 
         List<NodeFolder> nodes = tasks.start("nodes", folder::allNodes).await().orElse(List.of());
         for (NodeFolder node : nodes) {
-            if (Files.exists(node.log())) {
+            if (Files.exists(node.currentLog())) {
                 addLogs(contents, node);
             }
             if (!node.isRetired()) {
@@ -68,7 +68,7 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
     private static void addLogs(Contents contents, NodeFolder node) {
         contents.add(
                 NodePages.entry(node.name(), "current.log"),
-                limit -> Excerpt.tail(node.log(), node.logOffset(), Long.MAX_VALUE, limit));
+                limit -> Excerpt.tail(node.currentLog(), node.logOffset(), Long.MAX_VALUE, limit));
         if (node.hasPreviousLog()) {
             contents.add(
                     NodePages.entry(node.name(), "previous.log"),
@@ -76,7 +76,7 @@ record LocalReportSource(LocalNetwork network) implements ReportSource {
                         long offset = node.logOffset();
                         return offset == 0 && Files.exists(node.rotatedLog())
                                 ? Excerpt.tail(node.rotatedLog(), limit)
-                                : Excerpt.tail(node.log(), 0, offset, limit);
+                                : Excerpt.tail(node.currentLog(), 0, offset, limit);
                     });
         }
     }

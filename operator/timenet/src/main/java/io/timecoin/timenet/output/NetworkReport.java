@@ -1,5 +1,6 @@
 package io.timecoin.timenet.output;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.Terminal;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
@@ -10,6 +11,8 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +29,7 @@ public record NetworkReport(
         String name, String displayState, TimeNetworkStatus status, Table masternodes) {
     /** Prints the report to standard output, fitted to the terminal if it is one. */
     public void print(Terminal terminal) {
-        lines(terminal.width()).forEach(terminal::print);
+        terminal.printText(String.join("\n", lines(terminal.width())));
     }
 
     public List<String> lines() {
@@ -47,6 +50,13 @@ public record NetworkReport(
                         .filter(Objects::nonNull)
                         .toList());
         health.chain().ifPresent(chain -> addChain(lines, chain, width));
+        // On a screen, the three lines of the join string would follow the advice that matters.
+        if (width == Table.UNLIMITED || health.unhealthy(ConditionType.READY).isEmpty()) {
+            health.chain()
+                    .map(ChainStatus::join)
+                    .map("others can join with: timenet join "::concat)
+                    .ifPresent(line -> addSection(lines, List.of(line)));
+        }
         return List.copyOf(lines);
     }
 
@@ -57,9 +67,6 @@ public record NetworkReport(
         }
         if (chain.rules() != null) {
             addSection(lines, List.of(rules(chain.rules())));
-        }
-        if (chain.join() != null) {
-            addSection(lines, List.of("others can join with: timenet join " + chain.join()));
         }
     }
 
@@ -78,7 +85,9 @@ public record NetworkReport(
         String when =
                 rules.waitingFor().isEmpty()
                         ? "with a coming block"
-                        : "after a signal from " + String.join(", ", rules.waitingFor());
+                        : "after a signal from "
+                                + String.join(", ", rules.waitingFor())
+                                + ", which each sends by itself if its version has those rules";
         return "%s; rule set %d activates automatically %s".formatted(inForce, rules.next(), when);
     }
 
@@ -116,6 +125,8 @@ public record NetworkReport(
         parts.add("version " + Optional.ofNullable(status.version()).orElse("-"));
         health.chain().ifPresent(chain -> parts.addAll(chain(chain)));
         Optional.ofNullable(status.connections())
+                // A lone full node has no pairs, but it has peers.
+                .filter(counts -> counts.expected() > 0 || width == Table.UNLIMITED)
                 .map(ConnectionCounts::summary)
                 .ifPresent(summary -> parts.add("connections " + summary));
         health.activeRollout()
@@ -130,11 +141,22 @@ public record NetworkReport(
         return lines;
     }
 
-    private static List<String> chain(ChainStatus chain) {
+    private List<String> chain(ChainStatus chain) {
+        // The quorum is the requirement, but alone it reads as a count of those that run.
+        String needed = "";
+        if (ConditionType.READY.findIn(status).filter(NetworkReport::isStale).isPresent()) {
+            needed = " needed";
+        } else if (chain.live() < chain.members()) {
+            needed = " needed, " + chain.live() + " live";
+        }
         return List.of(
                 "height " + chain.height(),
                 "hash " + ResourceText.shortHash(Optional.ofNullable(chain.headHash()).orElse("-")),
-                "quorum " + chain.quorum() + " of " + chain.members(),
+                "quorum " + chain.quorum() + " of " + chain.members() + needed,
                 "missed slots " + chain.missedSlots());
+    }
+
+    private static boolean isStale(Condition ready) {
+        return ConditionReason.DOWN.matches(ready) || ConditionReason.NOT_OBSERVED.matches(ready);
     }
 }

@@ -4,6 +4,7 @@ import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
+import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
@@ -105,6 +106,12 @@ public record NetworkScreen(
                 rollout.upgrading().isEmpty()
                         ? ""
                         : ": " + MessageText.abbreviate(rollout.upgrading());
+        if (status.phase() == Phase.PAUSED) {
+            // Its gates are not checked, and its time does not run.
+            page.add(YELLOW, "rollout", "%s, paused at %s%s".formatted(image, summary, wave));
+            page.add("", "to resume", "set spec.rollout.paused to false");
+            return;
+        }
         page.add(
                 "",
                 "rollout",

@@ -14,24 +14,36 @@ public final class Progress {
     private final Terminal terminal;
     private String shown = "";
 
+    /** Measured when a line begins, because that takes a process. */
+    private int width;
+
     public Progress(Terminal terminal) {
         this.terminal = terminal;
     }
 
     /** Shows the line if it has changed. */
     public void show(String line) {
-        if (terminal.canRedraw()
-                ? line.equals(shown)
-                : withoutTimes(line).equals(withoutTimes(shown))) {
+        if (terminal.isInterrupted()
+                || (terminal.canRedraw()
+                        ? line.equals(shown)
+                        : withoutTimes(line).equals(withoutTimes(shown)))) {
             return;
+        }
+        if (shown.isEmpty()) {
+            width = terminal.width();
         }
         shown = line;
         if (terminal.canRedraw()) {
-            terminal.err().print(CLEAR_LINE + NO_WRAP + line + WRAP);
+            terminal.err().print(CLEAR_LINE + NO_WRAP + cut(terminal.withHints(line)) + WRAP);
             terminal.err().flush();
         } else {
             terminal.printErr(line);
         }
+    }
+
+    /** Without wrapping, a terminal writes all further characters into its last cell. */
+    private String cut(String line) {
+        return line.length() < width ? line : line.substring(0, Math.max(0, width - 2)) + "…";
     }
 
     /** A log would get a line for each tenth of a second that a gate counts, and for each new start of its count. */

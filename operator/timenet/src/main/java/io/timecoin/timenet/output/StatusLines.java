@@ -8,6 +8,7 @@ import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.health.RolloutProgress;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Formats parts of a network's status as single lines of text. */
 public final class StatusLines {
@@ -32,7 +34,7 @@ public final class StatusLines {
         return progress(started, masternodes, status, "");
     }
 
-    /** Formats the progress line with the wait for the next block, early in it, because a terminal cuts its end. */
+    /** Formats the progress line with the wait for the next block. */
     public static String progress(
             long started,
             long masternodes,
@@ -57,18 +59,19 @@ public final class StatusLines {
             long started, long masternodes, TimeNetworkStatus status, String nextBlock) {
         HealthSummary health = new HealthSummary(status);
         List<String> parts = new ArrayList<>();
-        parts.add("nodes started " + started + "/" + masternodes);
-        parts.add("handshakes " + connections(status));
+        // A terminal cuts the end of the line, so the most useful parts come first.
+        String waitingFor = waitingFor(status);
+        if (!waitingFor.isEmpty()) {
+            parts.add("waiting for " + waitingFor);
+        }
         parts.add("height " + health.height() + nextBlock);
         health.rollout()
                 .filter(_ -> status.scaling() == null)
                 .map(RolloutStatus::summary)
                 .ifPresent(parts::add);
         Optional.ofNullable(status.scaling()).map(StatusLines::scaling).ifPresent(parts::add);
-        String waitingFor = waitingFor(status);
-        if (!waitingFor.isEmpty()) {
-            parts.add("waiting for " + waitingFor);
-        }
+        parts.add("nodes started " + started + "/" + masternodes);
+        parts.add("handshakes " + connections(status));
         return String.join(" · ", parts);
     }
 
@@ -102,8 +105,38 @@ public final class StatusLines {
     public static String failure(TimeNetworkStatus status) {
         return ConditionType.ROLLOUT_COMPLETE
                 .findIn(status)
-                .map(condition -> condition.getReason() + ": " + condition.getMessage())
+                .map(condition ->
+                        condition.getReason()
+                                + ": "
+                                + condition.getMessage()
+                                + cure(condition, status))
                 .orElse("the rollout failed");
+    }
+
+    /** Someone who ran {@code timenet upgrade} edited no spec, and needs the command that reverts it. */
+    private static String cure(Condition condition, TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        StableRevision stable = status.stable();
+        return ConditionReason.ROLLED_BACK.matches(condition)
+                        && rollout != null
+                        && stable != null
+                        && rollout.changes().equals(List.of("image"))
+                ? "; timenet rollback sets its image back to " + stable.image()
+                : "";
+    }
+
+    /** Returns the status with the message of each condition passed through a function. */
+    public static TimeNetworkStatus withMessages(
+            TimeNetworkStatus status, UnaryOperator<String> change) {
+        return status.toBuilder()
+                .conditions(
+                        status.conditions().stream()
+                                .map(one ->
+                                        one.edit()
+                                                .withMessage(change.apply(one.getMessage()))
+                                                .build())
+                                .toList())
+                .build();
     }
 
     /**
@@ -156,7 +189,8 @@ public final class StatusLines {
 
     /** Formats the unhealthy conditions. */
     public static List<String> unhealthyConditions(TimeNetworkStatus status) {
-        return new HealthSummary(status).unhealthy().stream().map(StatusLines::describe).toList();
+        return new HealthSummary(status)
+                .unhealthy().stream().map(one -> describe(one) + cure(one, status)).toList();
     }
 
     /** Formats the conditions that name a risk rather than a fault. */

@@ -43,6 +43,10 @@ import java.util.stream.Collectors;
 public record RecoveryRun(
         Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOptions options) {
 
+    /** Ends the interrupt notices of the upgrade that may precede a recovery. */
+    public static final String NOT_BEGUN =
+            "the recovery has not begun: repeat the command to continue";
+
     /**
      * Recovers, or only reports in a dry run.
      *
@@ -66,6 +70,7 @@ public record RecoveryRun(
         try (RunningNodes running = target.nodes();
                 OwnNodes nodes = new OwnNodes(running.access(), clock)) {
             for (Voter voter : nodes.voters().own()) {
+                terminal.onInterrupt("some survivors may not vote again yet; repeat the command");
                 nodes.call(voter, RecoveryCalls.withdraw());
                 terminal.print(voter.label() + " votes again");
             }
@@ -84,7 +89,10 @@ public record RecoveryRun(
             requireSafe(new RecoveryAssessment(voters, lost, Optional.empty()));
             confirm("Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
         }
+        terminal.onInterrupt(
+                "the upgrade of the survivors may continue in the background; " + NOT_BEGUN);
         target.upgrade(image, names(lost));
+        terminal.onInterrupt("the survivors are upgraded; " + NOT_BEGUN);
     }
 
     private void recover(OwnNodes nodes, Voters voters) throws IOException, InterruptedException {
@@ -105,7 +113,7 @@ public record RecoveryRun(
         RecoveryAssessment assessment = counted.with(plan);
         assessment.lines().forEach(terminal::print);
         if (options.dryRun()) {
-            terminal.print(
+            terminal.printText(
                     "\nNothing was changed. To recover, repeat the command without --dry-run"
                             + flags(assessment));
             return;
@@ -255,6 +263,8 @@ public record RecoveryRun(
             throws InterruptedException {
         // A file that cannot be written must fail before any node stops voting.
         exchange.save();
+        terminal.onInterrupt(
+                "survivors may have stopped voting, and stay so: repeat the command to continue, or run it with --withdraw in place of --lost to cancel");
         for (Voter voter : assessment.voters().own()) {
             boolean renew = exchange.needsNewStatement(voter);
             SignedStatement statement =
@@ -274,6 +284,9 @@ public record RecoveryRun(
         requireSafe(assessment);
         RecoveryId id = assessment.plan().orElseThrow().id();
         List<Voter> own = assessment.voters().own();
+        terminal.onInterrupt(
+                "survivors may have signed recovery %s, which cannot be withdrawn then: repeat the command to finish it"
+                        .formatted(id));
         for (Voter voter : own) {
             exchange.add(
                     nodes.call(voter, exchange.record(), RecoveryCalls.sign(options.acceptLoss())));
@@ -294,7 +307,7 @@ public record RecoveryRun(
             StatementExchange exchange, String what, List<Voter> missing) {
         exchange.save();
         if (!missing.isEmpty()) {
-            terminal.print(
+            terminal.printText(
                     "\nNot finished: %s lacks the %s of %s. Pass it to their owner, who runs the same command."
                             .formatted(options.file().orElseThrow(), what, Voter.labels(missing)));
         }
@@ -302,6 +315,9 @@ public record RecoveryRun(
     }
 
     private void awaitBlocks(OwnNodes nodes, List<Voter> own, RecoveryId id) {
+        terminal.onInterrupt(
+                "recovery %s is committed, and the chain continues by itself; repeat the command to see the next steps"
+                        .formatted(id));
         Predicate<Voter> advances =
                 voter ->
                         nodes.status(voter)
@@ -317,7 +333,7 @@ public record RecoveryRun(
                 "\nThe chain was recovered at height %d and produces blocks."
                         .formatted(id.height()));
         terminal.print("Recovery ID: " + id);
-        target.nextSteps(id).forEach(terminal::print);
+        target.nextSteps(id).forEach(terminal::printText);
     }
 
     private static List<NodeId> ids(List<Voter> voters) {

@@ -41,4 +41,12 @@ public record Networks(Path root) {
         return new NetworkSelector(
                 all().stream().map(NetworkFolder::name).toList(), "this machine");
     }
+
+    /** Whether a command needs {@code -n} to select this network, or ought to have it because there are others. */
+    public boolean needsName(String name) {
+        List<String> known = selector().known();
+        return known.isEmpty()
+                ? !name.equals(NetworkSelector.DEFAULT_NAME)
+                : !known.equals(List.of(name));
+    }
 }

@@ -70,6 +70,17 @@ public record NodeFolder(Path path) {
         return path.resolve("node.log");
     }
 
+    /**
+     * The file that the masternode writes to. That is {@link #log()}, unless a log rotator has moved it: the process then keeps
+     * writing to the moved file, which Linux shows as its standard output.
+     */
+    public Path currentLog() {
+        return running()
+                .map(process -> Path.of("/proc", Long.toString(process.pid()), "fd", "1"))
+                .filter(Files::isRegularFile)
+                .orElseGet(this::log);
+    }
+
     /** The log before its last rotation. */
     public Path rotatedLog() {
         return path.resolve("node.log.1");

@@ -130,7 +130,7 @@ final class ControlApi implements HttpHandler {
             case "POST /kill" -> testnet.kill(masternode);
             case "POST /start" -> testnet.start(masternode);
             case "GET /log" -> {
-                Path log = testnet.network().masternode(masternode).log();
+                Path log = testnet.network().masternode(masternode).currentLog();
                 return new HttpReply.Text(
                         "text/plain; charset=utf-8", StateFiles.readText(log).orElse(""));
             }

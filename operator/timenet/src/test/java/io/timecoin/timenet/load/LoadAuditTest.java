@@ -81,6 +81,16 @@ class LoadAuditTest {
     }
 
     @Test
+    void blocksThatEveryNodeHasPrunedAreReportedAsMissingHistory() throws Exception {
+        node(PAID, block(3));
+
+        assertThat(judge().violations())
+                .singleElement()
+                .asString()
+                .startsWith("history is missing: no node that answers has block 1");
+    }
+
+    @Test
     void aNetworkThatIsDownAtTheEndFailsTheLoad() throws Exception {
         ledger.reportedBlock("gold-0", PAID);
         servers.add(new StubServer(HttpExchange::close));

@@ -54,7 +54,23 @@ class NetworkReportTest {
 
         assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))
                 .endsWith(
-                        "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
+                        "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0, which each sends by itself if its version has those rules");
+    }
+
+    @Test
+    void theQuorumDoesNotReadAsACountOfLiveMasternodes() {
+        ChainStatus chain =
+                ChainStatus.ofHead(4, null, null, null, 6, 4, null, 0)
+                        .withMasternodes(3, 0, List.of(), null);
+        TimeNetworkStatus status =
+                TimeNetworkStatus.builder()
+                        .chain(chain)
+                        .conditions(List.of(no("Ready", "QuorumLost", "3 of 6")))
+                        .build();
+
+        assertThat(lines(status).getFirst()).contains("quorum 4 of 6 needed, 3 live");
+        assertThat(lines(StatusLines.withoutHealth(status, "down")).getFirst())
+                .contains("quorum 4 of 6 needed  ");
     }
 
     private static List<String> lines(TimeNetworkStatus status) {

@@ -2,6 +2,7 @@ package io.timecoin.timenet.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.cli.Screen;
 import io.timecoin.cli.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -46,6 +47,15 @@ class ProgressTest {
                         "\r\u001b[K\u001b[?7lheight 1\u001b[?7h"
                                 + "\r\u001b[K\u001b[?7lheight 2\u001b[?7h"
                                 + "\r\u001b[KWavePassed\n");
+    }
+
+    @Test
+    void aLongLineEndsBeforeTheLastCell() {
+        Progress progress = progress(true);
+
+        progress.show("x".repeat(1_000));
+
+        assertThat(text()).contains("l" + "x".repeat(Screen.size().columns() - 2) + "…\u001b");
     }
 
     private Progress progress(boolean interactive) {

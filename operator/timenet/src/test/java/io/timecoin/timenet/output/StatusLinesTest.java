@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StatusLinesTest {
@@ -34,6 +39,32 @@ class StatusLinesTest {
     void aFailedRolloutIsToldWithItsReason() {
         assertThat(StatusLines.failure(status(condition("RolloutComplete", "False"))))
                 .isEqualTo("BecauseRolloutComplete: in words");
+    }
+
+    @Test
+    void theProgressLineBeginsWithTheReasonForWaiting() {
+        assertThat(StatusLines.progress(4, 4, status(condition("Ready", "False"))))
+                .startsWith("waiting for Ready False (BecauseReady): in words · height 0");
+    }
+
+    @Test
+    void aRolledBackImageNamesTheCommandThatRevertsTheSpec() {
+        Condition rolledBack =
+                condition("RolloutComplete", "False").edit().withReason("RolledBack").build();
+        RolloutStatus.Builder rollout =
+                RolloutStatus.builder("b", "node:2", RolloutStep.ROLLED_BACK, Instant.EPOCH);
+        TimeNetworkStatus.Builder status =
+                status(rolledBack).toBuilder().stable(new StableRevision("a", "node:1", Map.of()));
+
+        assertThat(
+                        StatusLines.failure(
+                                status.rollout(rollout.changes(List.of("image")).build()).build()))
+                .endsWith("; timenet rollback sets its image back to node:1");
+        assertThat(
+                        StatusLines.failure(
+                                status.rollout(rollout.changes(List.of("image", "peers")).build())
+                                        .build()))
+                .isEqualTo("RolledBack: in words");
     }
 
     @Test

@@ -46,7 +46,7 @@ class WaitingLinesTest {
         "590, height 6",
         "9000, height 6"
     })
-    void theProgressLineCountsDownToADistantBlock(int secondsAfterSlot, String ending) {
+    void theProgressLineCountsDownToADistantBlock(int secondsAfterSlot, String start) {
         String line =
                 StatusLines.progress(
                         4,
@@ -55,7 +55,7 @@ class WaitingLinesTest {
                         chain("{network: Testnet, blockInterval: 10m}"),
                         FRIDAY.plusSeconds(secondsAfterSlot));
 
-        assertThat(line).endsWith(ending);
+        assertThat(line).startsWith(start + " · ");
     }
 
     @Test
@@ -65,7 +65,7 @@ class WaitingLinesTest {
                         "{network: Testnet, join: {genesisHash: ab, trusted: {height: 1, hash: cd}}}");
 
         assertThat(StatusLines.progress(4, 4, status("AsExpected", 0), joined, FRIDAY))
-                .endsWith("height 6");
+                .startsWith("height 6 · ");
     }
 
     private static ChainSpec chain(String chain) {

@@ -217,7 +217,10 @@ record HealthConditions(ReconcileContext context, Network network) {
                     ConditionReason.MASTERNODES_DOWN,
                     "down: " + MessageText.abbreviate(down));
         }
-        return no(type, ConditionReason.AS_EXPECTED, "no masternode is down, and no rollout has failed");
+        return no(
+                type,
+                ConditionReason.AS_EXPECTED,
+                "no masternode is down, and no rollout has failed");
     }
 
     private static String nameWithProgress(Masternode down) {

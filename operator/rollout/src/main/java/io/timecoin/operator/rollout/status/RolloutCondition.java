@@ -32,8 +32,10 @@ final class RolloutCondition {
                         no(
                                 ConditionType.ROLLOUT_COMPLETE,
                                 reason(rollout, waitReason),
-                                (waitReason == WaitReason.PAUSED && RolloutPhase.isActive(rollout) ? paused(rollout) : message(rollout))
- + unrevertable(context, rollout)
+                                (waitReason == WaitReason.PAUSED && RolloutPhase.isActive(rollout)
+                                                ? paused(rollout)
+                                                : message(rollout))
+                                        + unrevertable(context, rollout)
                                         + pendingRestart(context, rollout)));
     }
 

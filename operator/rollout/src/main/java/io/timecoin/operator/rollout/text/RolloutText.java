@@ -31,7 +31,8 @@ public final class RolloutText {
 
     /** Counts some of a network's nodes. They are called masternodes unless the network has only full nodes. */
     public static String nodes(TimeNetworkSpec spec, int count) {
-        boolean onlyFollows = spec.masternodes().stream().allMatch(pool -> pool.tier() == Tier.NONE);
+        boolean onlyFollows =
+                spec.masternodes().stream().allMatch(pool -> pool.tier() == Tier.NONE);
         return MessageText.count(count, onlyFollows ? "full node" : "masternode");
     }
 }

@@ -50,8 +50,13 @@ class KstatusTest {
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(summary(scenario.status())).isEqualTo("Reconciling Paused");
-        assertThat(ConditionType.ROLLOUT_COMPLETE.findIn(scenario.status()).orElseThrow().getMessage())
-                .endsWith(": the rollout is paused; to resume it, set spec.rollout.paused to false");
+        assertThat(
+                        ConditionType.ROLLOUT_COMPLETE
+                                .findIn(scenario.status())
+                                .orElseThrow()
+                                .getMessage())
+                .endsWith(
+                        ": the rollout is paused; to resume it, set spec.rollout.paused to false");
         assertThat(UnhealthyConditions.of(scenario.status()))
                 .extracting(Condition::getType, Condition::getReason)
                 .contains(tuple("RolloutComplete", "Paused"))

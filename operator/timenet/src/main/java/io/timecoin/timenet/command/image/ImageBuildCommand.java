@@ -5,6 +5,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.container.ContainerBuild;
 import io.timecoin.timenet.container.ImageArchives;
 import io.timecoin.timenet.image.Distribution;
@@ -86,8 +87,13 @@ public final class ImageBuildCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         checkOptions();
         for (ImageReference name : references()) {
+            context.terminal()
+                    .onInterrupt(
+                            "the build of %s has stopped, and no network was changed; repeat the command"
+                                    .formatted(name));
             build(name);
         }
         return ExitCode.OK.number();

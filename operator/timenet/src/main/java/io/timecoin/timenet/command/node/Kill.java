@@ -4,6 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.state.NodeFolder;
 import picocli.CommandLine.Command;
 
 /** Implements {@code timenet kill}, which kills a local masternode to simulate a crash. */
@@ -17,8 +18,11 @@ public final class Kill extends LocalNodeCommand {
     }
 
     @Override
-    public Integer call() {
-        if (!NodeProcesses.kill(network().masternode(node))) {
+    int run() {
+        NodeFolder folder = network().masternode(node);
+        context.terminal()
+                .onInterrupt(node + " may have been killed; the supervisor then starts it again");
+        if (!NodeProcesses.kill(folder)) {
             throw CommandException.notFound(node + " is not running");
         }
         context.terminal().print(node + " was killed; the supervisor starts it again");

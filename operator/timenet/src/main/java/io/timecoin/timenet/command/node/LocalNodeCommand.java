@@ -1,9 +1,12 @@
 package io.timecoin.timenet.command.node;
 
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.state.Networks;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -22,6 +25,16 @@ abstract class LocalNodeCommand implements Callable<Integer> {
     LocalNodeCommand(CliContext context) {
         this.context = context;
     }
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        network.completeHints(context, new PlatformOption());
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
+        return run();
+    }
+
+    /** Runs the command and returns its exit code. */
+    abstract int run() throws IOException, InterruptedException;
 
     /** Returns the selected network, which must exist. */
     LocalNetwork network() {

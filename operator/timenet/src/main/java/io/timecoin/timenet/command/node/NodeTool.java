@@ -45,13 +45,13 @@ public final class NodeTool extends LocalNodeCommand {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    int run() throws IOException, InterruptedException {
         LocalNetwork selected = network();
         NodeFolder masternode = selected.masternode(node);
         if (isOneOf(NEED_STOPPED) && masternode.running().isPresent()) {
             throw CommandException.notFound(
-                    "%s is running and uses its data; run timenet stop %s -n %s first"
-                            .formatted(node, node, selected.name()));
+                    "%s is running and uses its data; run timenet stop %s first"
+                            .formatted(node, node));
         }
         if (isOneOf(REPLACING)) {
             network.confirmDefault(
@@ -60,6 +60,13 @@ public final class NodeTool extends LocalNodeCommand {
                     "node",
                     "Replace the data of " + node + " in " + selected.name() + "?");
         }
+        context.terminal()
+                .onInterrupt(
+                        "the %s command may not have finished on %s; repeat it"
+                                        .formatted(command.getFirst(), node)
+                                + (masternode.stopped()
+                                        ? ". The masternode stays down until timenet start " + node
+                                        : ""));
         return new NodeProcesses(selected.folder(), ImageStore.of(context), context.java())
                 .runTool(masternode, command);
     }

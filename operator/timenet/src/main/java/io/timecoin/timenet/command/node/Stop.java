@@ -18,14 +18,18 @@ public final class Stop extends LocalNodeCommand {
     }
 
     @Override
-    public Integer call() {
+    int run() {
         NodeFolder folder = network().masternode(node);
+        context.terminal()
+                .onInterrupt(
+                        "%s may be stopping, and then stays down until timenet start %s"
+                                .formatted(node, node));
         folder.setStopped(true);
         if (!NodeProcesses.stopAndWait(folder, context.clock().instant())) {
             throw CommandException.failed(node + " is still running after SIGKILL; see its log");
         }
         context.terminal()
-                .print(node + " is down until timenet start " + node + ", or until a rollout");
+                .printText(node + " is down until timenet start " + node + ", or until a rollout");
         return ExitCode.OK.number();
     }
 }

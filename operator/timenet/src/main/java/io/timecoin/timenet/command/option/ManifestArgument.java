@@ -8,6 +8,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.timenet.platform.ManifestLoader;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code FILE} argument, which names a TimeNetwork manifest. */
@@ -19,16 +20,26 @@ public final class ManifestArgument {
                     "A TimeNetwork manifest. Default for a network that does not exist yet: manifests/networks/testnet.yaml.")
     private Optional<Path> file = Optional.empty();
 
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "The manifest, in place of the argument.")
+    private Optional<Path> option = Optional.empty();
+
     public boolean isGiven() {
-        return file.isPresent();
+        return file.isPresent() || option.isPresent();
     }
 
     /** Returns the given path, or the default manifest. */
     public Path path(CliContext context) {
-        return file.orElseGet(() ->
-                context.checkout()
-                        .map(root -> root.resolve("manifests/networks/testnet.yaml"))
-                        .orElseThrow(() -> CommandException.badInput("name a FILE")));
+        if (file.isPresent() && option.isPresent()) {
+            throw CommandException.badInput("name the manifest once: FILE, or -f FILE");
+        }
+        return file.or(() -> option)
+                .orElseGet(() ->
+                        context.checkout()
+                                .map(root -> root.resolve("manifests/networks/testnet.yaml"))
+                                .orElseThrow(() -> CommandException.badInput("name a FILE")));
     }
 
     /**

@@ -17,6 +17,7 @@ public abstract class NetworkCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws Exception {
+        network.completeHints(context, on);
         try (Platform platform = on.open(context)) {
             return run(platform);
         }

@@ -2,8 +2,12 @@ package io.timecoin.timenet.command.option;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.NetworkSelector;
+import io.timecoin.timenet.output.NetworkHints;
+import io.timecoin.timenet.state.Networks;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -17,6 +21,39 @@ public final class NetworkOption {
 
     public Optional<String> name() {
         return name;
+    }
+
+    /** Selects a network whose name has another source, such as a manifest. */
+    public void select(String network) {
+        name = Optional.of(network);
+    }
+
+    /**
+     * Selects the network that an argument names, if there is one.
+     *
+     * @throws CommandException if the option names another
+     */
+    public void takeArgument(Optional<String> argument) {
+        if (argument.isPresent() && name.isPresent() && !argument.equals(name)) {
+            throw CommandException.badInput(
+                    "two networks are named, %s and %s; name one"
+                            .formatted(argument.get(), name.get()));
+        }
+        argument.ifPresent(this::select);
+    }
+
+    /**
+     * Makes the commands in further messages repeat this command's selection. It is read for each message, because an argument or a
+     * manifest may name the network later.
+     */
+    public void completeHints(CliContext context, PlatformOption on) {
+        context.terminal().completeHints(message -> hints(context, on).complete(message));
+    }
+
+    private NetworkHints hints(CliContext context, PlatformOption on) {
+        return on.kind() == PlatformOption.Kind.LOCAL
+                ? new NetworkHints(name.filter(Networks.of(context)::needsName), List.of())
+                : new NetworkHints(name, on.arguments());
     }
 
     /**

@@ -6,6 +6,7 @@ import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.timenet.command.option.Interrupts;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.command.watch.NetworkWait;
@@ -40,6 +41,7 @@ abstract class RolloutCommand extends NetworkCommand {
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
+        context.terminal().onInterrupt(Interrupts.UNCHANGED);
         NetworkClient running = platform.network(network.name());
         CliContext progress = NetworkWait.progressContext(context, format);
         Outcome outcome;

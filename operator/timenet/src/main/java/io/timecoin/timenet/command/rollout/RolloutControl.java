@@ -36,6 +36,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
             throw CommandException.failed(refusal.get());
         }
         Set<String> earlierEvents = Set.copyOf(network.events());
+        noteRequest();
         network.change(wanted);
         context.terminal().printErr(StatusLines.atHeight(before, image + " requested"));
         return new NetworkWait(context, network, WaitCondition.image(image), earlierEvents)
@@ -50,6 +51,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
                         .heldRollout()
                         .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
         Set<String> earlierEvents = Set.copyOf(network.events());
+        noteRequest();
         network.annotate(Promotions.ANNOTATION, Promotions.valueFor(rollout));
         return new NetworkWait(
                         context, network, WaitCondition.image(rollout.image()), earlierEvents)
@@ -61,6 +63,7 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         TimeNetworkStatus before = network.status();
         RollbackDecision.Accepted rollback = Rollbacks.decide(network, before);
         Set<String> earlierEvents = Set.copyOf(network.events());
+        noteRequest();
         if (rollback.abort().isPresent()) {
             network.annotate(AbortAnnotation.ANNOTATION, rollback.abort().get());
         }
@@ -96,13 +99,20 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         }
     }
 
+    /** Call this before the first write. */
+    private void noteRequest() {
+        context.terminal()
+                .onInterrupt(
+                        "the request may be stored, and then continues in the background: timenet status --watch shows it");
+    }
+
     private void printResult(TimeNetworkStatus before) {
         TimeNetworkStatus now = network.status();
         long from = new HealthSummary(before).height();
         long to = new HealthSummary(now).height();
         long missed = now.history().isEmpty() ? 0 : now.history().getFirst().missedSlots();
         context.terminal()
-                .print(
+                .printText(
                         "all masternodes run %s; heights %d to %d, missed slots in this rollout: %d"
                                 .formatted(now.image(), from, to, missed));
         network.report().print(context.terminal());

@@ -1,5 +1,6 @@
 package io.timecoin.timenet.command.rollout;
 
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -7,9 +8,12 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.command.watch.Outcome;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet upgrade}, which rolls out another image in waves. */
 @Command(
@@ -19,18 +23,33 @@ public final class Upgrade extends RolloutCommand {
 
     @Option(
             names = "--image",
-            required = true,
             paramLabel = "NAME:TAG",
             description =
                     "The image, such as time-node:1.5.1; built from this checkout if missing.")
-    private String image = "";
+    private Optional<String> option = Optional.empty();
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "IMAGE",
+            description = "The image, in place of --image.")
+    private Optional<String> argument = Optional.empty();
 
     public Upgrade(CliContext context) {
         super(context);
     }
 
     @Override
+    protected int run(Platform platform) throws IOException, InterruptedException {
+        if (option.isPresent() == argument.isPresent()) {
+            throw CommandException.badInput(
+                    "name one image, as in timenet upgrade NAME:TAG; timenet image ls lists those that are built");
+        }
+        return super.run(platform);
+    }
+
+    @Override
     Outcome await(RolloutControl control) throws IOException, InterruptedException {
+        String image = option.or(() -> argument).orElseThrow();
         NetworkClient running = control.network();
         TimeNetwork wanted = new ManifestLoader().withImage(running.desired(), image);
         running.require(ImageReference.parse(image));

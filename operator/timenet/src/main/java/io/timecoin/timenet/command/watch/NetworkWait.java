@@ -3,7 +3,6 @@ package io.timecoin.timenet.command.watch;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
-import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -17,7 +16,6 @@ import io.timecoin.timenet.output.FirstStartNotice;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -74,10 +72,9 @@ public final class NetworkWait {
 
     /** Returns the context for a command's wait. With JSON output, all that the wait prints goes to standard error. */
     public static CliContext progressContext(CliContext context, Format format) {
-        PrintStream err = context.terminal().err();
         return switch (format) {
             case TEXT -> context;
-            case JSON -> context.with(new Terminal(err, err, false));
+            case JSON -> context.with(context.terminal().onlyErr());
         };
     }
 
@@ -89,14 +86,23 @@ public final class NetworkWait {
      * @throws CommandException if the change fails, is superseded or times out, or if the network is deleted
      */
     public Outcome await(WaitLimit limit, Runnable onSuccess) throws InterruptedException {
-        String notice = backgroundNotice(network.arguments(), network.desired(), network.status());
-        Thread interrupted = new Thread(() -> progress.printLine(notice));
-        Runtime.getRuntime().addShutdownHook(interrupted);
+        return await(limit, onSuccess, "");
+    }
+
+    /** Waits for a change that is only one step of a command. The sequel says what remains if the wait ends early. */
+    public void awaitStep(WaitLimit limit, String sequel) throws InterruptedException {
+        await(limit, () -> {}, "; " + sequel);
+    }
+
+    private Outcome await(WaitLimit limit, Runnable onSuccess, String sequel)
+            throws InterruptedException {
+        String notice =
+                backgroundNotice(network.arguments(), network.desired(), network.status()) + sequel;
+        context.terminal().onInterrupt(notice);
         Outcome outcome;
         try {
             outcome = pollUntilDone(limit, notice);
         } finally {
-            Runtime.getRuntime().removeShutdownHook(interrupted);
             progress.clear();
         }
         switch (outcome) {
@@ -154,7 +160,7 @@ public final class NetworkWait {
     public void printOverview() {
         network.report().print(context.terminal());
         context.terminal().print("");
-        context.terminal().print(network.hint());
+        context.terminal().printText(network.hint());
     }
 
     private Outcome pollUntilDone(WaitLimit limit, String notice) throws InterruptedException {

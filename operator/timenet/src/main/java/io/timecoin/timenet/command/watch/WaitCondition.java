@@ -124,7 +124,9 @@ public record WaitCondition(
         if (desired.getSpec().rollout().paused()
                 && status.phase() == Phase.PAUSED
                 && !isAborting(status)) {
-            return Optional.of(new Outcome.Held("the rollout is held by spec.rollout.paused"));
+            return Optional.of(
+                    new Outcome.Held(
+                            "the rollout is held by spec.rollout.paused; set it to false to resume"));
         }
         Optional<Condition> waiting =
                 ConditionType.ROLLOUT_COMPLETE

@@ -2,38 +2,76 @@ package io.timecoin.timenet.local.process;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Prints a log file, and optionally follows it. */
-public record LogFile(Path file, PrintStream out) {
+/**
+ * Prints a log file, and optionally follows it through rotations, as {@code tail -F} does.
+ *
+ * @param file returns the path of the log, which may change
+ */
+public record LogFile(Supplier<Path> file, PrintStream out) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int CHUNK = 1 << 16;
 
     /** Prints the file. With {@code follow}, continues until the thread is interrupted or a write fails. */
     public void show(boolean follow) throws IOException, InterruptedException {
-        long shown = showFrom(0);
-        while (follow && !out.checkError()) {
+        do {
+            Path path = file.get();
+            Optional<Object> shown = identity(path);
+            try (FileChannel log = FileChannel.open(path)) {
+                printRest(log);
+                if (follow) {
+                    followUntilReplaced(log, shown);
+                }
+            } catch (NoSuchFileException movedJustNow) {
+                if (!follow) {
+                    throw movedJustNow;
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
+        } while (follow && !out.checkError());
+    }
+
+    /** A file that was moved stays open, because its writer may still append to it. */
+    private void followUntilReplaced(FileChannel log, Optional<Object> shown)
+            throws IOException, InterruptedException {
+        boolean isReplaced = false;
+        while (!isReplaced && !out.checkError()) {
             Thread.sleep(POLL_INTERVAL);
-            boolean replaced = Files.size(file) < shown;
-            shown = showFrom(replaced ? 0 : shown);
+            Optional<Object> current = identity(file.get());
+            isReplaced = current.isPresent() && !current.equals(shown);
+            if (log.size() < log.position()) {
+                log.position(0);
+            }
+            printRest(log);
         }
     }
 
-    /** Prints the file from a position, and returns the end position. */
-    private long showFrom(long position) throws IOException {
-        try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-            log.seek(position);
-            byte[] chunk = new byte[CHUNK];
-            int read = log.read(chunk);
-            while (read > 0) {
-                out.write(chunk, 0, read);
-                read = log.read(chunk);
-            }
-            out.flush();
-            return log.getFilePointer();
+    /** Returns the device and inode; empty if there is no such file. */
+    private static Optional<Object> identity(Path path) throws IOException {
+        try {
+            return Optional.ofNullable(
+                    Files.readAttributes(path, BasicFileAttributes.class).fileKey());
+        } catch (NoSuchFileException moved) {
+            return Optional.empty();
         }
+    }
+
+    private void printRest(FileChannel log) throws IOException {
+        byte[] chunk = new byte[CHUNK];
+        int read = log.read(ByteBuffer.wrap(chunk));
+        while (read > 0) {
+            out.write(chunk, 0, read);
+            read = log.read(ByteBuffer.wrap(chunk));
+        }
+        out.flush();
     }
 }

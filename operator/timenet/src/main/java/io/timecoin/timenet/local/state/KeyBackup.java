@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -36,10 +37,10 @@ public final class KeyBackup {
             return Optional.empty();
         }
         Path keys = context.directories().retainedKeys();
-        String prefix = network.name() + "-" + STAMP.format(context.clock().instant()) + "-";
+        String name = network.name() + "-" + STAMP.format(context.clock().instant());
         try {
             Fsync.createDirectories(keys);
-            Path folder = Files.createTempDirectory(keys, prefix);
+            Path folder = createFolder(keys, name);
             copy(network.fundingKey(), folder.resolve("funding.pem"));
             for (NodeFolder masternode : masternodes) {
                 copy(masternode.key(), folder.resolve(masternode.name() + ".pem"));
@@ -49,6 +50,17 @@ public final class KeyBackup {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Creates a folder that only its owner can read. A number is added if the name is taken. */
+    private static Path createFolder(Path keys, String name) throws IOException {
+        Path folder = keys.resolve(name);
+        for (int number = 2; Files.exists(folder); number++) {
+            folder = keys.resolve(name + "-" + number);
+        }
+        return Files.createDirectory(
+                folder,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     /** The tier of a node that was scaled away is not recorded. */

@@ -119,6 +119,14 @@ class RolloutCommandTest {
     }
 
     @Test
+    void anInterruptedChangeSaysThatItContinues() throws Exception {
+        run(new Upgrade(context), List.of(NEW), network(2, NEW, held()));
+
+        assertThat(context.terminal().interruptNotice().orElseThrow())
+                .startsWith("it continues in the background");
+    }
+
+    @Test
     void anUpgradeWithNothingToDoPrintsOnlyJson() throws Exception {
         int code =
                 run(

@@ -1,0 +1,76 @@
+package io.timecoin.timenet.output;
+
+import io.timecoin.cli.PrintedCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Completes the commands that a message names, so that they act on the network that the message is about when they are pasted.
+ *
+ * @param network the value for {@code -n}; empty if the default is that network
+ * @param cluster the options that select its cluster; empty on this machine
+ */
+public record NetworkHints(Optional<String> network, List<String> cluster) {
+    private static final Set<String> ON_ANY_PLATFORM =
+            Set.of(
+                    "timenet up",
+                    "timenet plan",
+                    "timenet status",
+                    "timenet console",
+                    "timenet upgrade",
+                    "timenet promote",
+                    "timenet rollback",
+                    "timenet wait",
+                    "timenet recover",
+                    "timenet endorse",
+                    "timenet logs",
+                    "timenet report",
+                    "timenet down",
+                    "timenet faucet",
+                    "timenet load");
+
+    private static final Set<String> LOCAL_ONLY =
+            Set.of(
+                    "timenet start",
+                    "timenet stop",
+                    "timenet kill",
+                    "timenet node",
+                    "time-cli wallet balance",
+                    "time-cli send",
+                    "time-cli finality");
+
+    /** Ends the text before a command that is no advice to this user: another owner runs it, or it is the cause of a state. */
+    private static final Pattern NO_ADVICE =
+            Pattern.compile("((their|other|masternode's) owners?\\b[^;\\n]*| by )\\z");
+
+    /** Returns the message with the missing options added to its commands. */
+    public String complete(String message) {
+        // A status cannot know the name, and has this placeholder in a command that deletes.
+        String named =
+                network.map(name -> message.replace("-n NAME", "-n " + name)).orElse(message);
+        return PrintedCommand.addOptions(
+                named,
+                command ->
+                        NO_ADVICE.matcher(named.substring(0, command.start())).find()
+                                ? List.of()
+                                : missingIn(command));
+    }
+
+    private List<String> missingIn(PrintedCommand command) {
+        List<String> options = new ArrayList<>();
+        if (ON_ANY_PLATFORM.contains(command.name())
+                || (cluster.isEmpty() && LOCAL_ONLY.contains(command.name()))) {
+            List<String> selection = new ArrayList<>(cluster);
+            network.ifPresent(name -> selection.addAll(0, List.of("-n", name)));
+            for (int i = 0; i < selection.size(); i += 2) {
+                if (!command.words().contains(selection.get(i))) {
+                    options.addAll(selection.subList(i, i + 2));
+                }
+            }
+        }
+        return options;
+    }
+}
