@@ -2,6 +2,7 @@ package io.timecoin.wallet;
 
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
@@ -12,8 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Connects an open wallet to a node to report its balance and send payments at most once. Not thread-safe. */
@@ -25,6 +29,7 @@ public final class Account {
     private final Consumer<String> notices;
     private final Outbox outbox;
     private final Map<Address, OwnedKey> keys;
+    private Consumer<List<Hash>> beforeSending = _ -> {};
 
     /**
      * The cost of an order before it is sent. Amounts are units of 10^-8 TIME.
@@ -35,6 +40,16 @@ public final class Account {
      * @param left the spendable balance once the payment is final
      */
     public record Quote(Order order, PaymentPlan plan, Holdings holdings, long left) {}
+
+    /**
+     * A {@link Quote} that has read only the coins it needs.
+     *
+     * @param order includes the transactions that an earlier attempt signed
+     * @param plan the transactions still to sign; empty for a repeated request
+     * @param cost by how much the plan lowers the spendable balance
+     * @param spendable the balance before the payment, if planning has read every coin
+     */
+    public record Prepared(Order order, PaymentPlan plan, long cost, OptionalLong spendable) {}
 
     /** An order and the outcome of each of its transactions, in order. */
     public record Receipt(Order order, Map<Hash, SpendOutcome> outcomes) {}
@@ -69,6 +84,20 @@ public final class Account {
         return outbox;
     }
 
+    /**
+     * Sets who is told the IDs of a payment's transactions once they are signed, before the wallet stores or submits
+     * them. From then on the payment may become final, whatever happens to this process.
+     */
+    public void beforeSending(Consumer<List<Hash>> listener) {
+        beforeSending = listener;
+    }
+
+    /** Returns the totals, and the coins that are not spendable. */
+    public Balances balances() throws NodeException, InterruptedException {
+        return Balances.of(node, keys.keySet(), file.wallet().pending(), pace.now(), progress);
+    }
+
+    /** Reads every coin into memory. A wallet that collects rewards soon has too many: use {@link #balances}. */
     public Holdings holdings() throws NodeException, InterruptedException {
         return Holdings.of(node.outputs(keys.keySet()), file.wallet().pending(), pace.now());
     }
@@ -94,13 +123,26 @@ public final class Account {
                 .toList();
     }
 
+    /** Like {@link #prepare}, and also reads every coin, as {@link #holdings} does. */
+    public Quote quote(Order request) throws WalletException, NodeException, InterruptedException {
+        Prepared prepared = prepare(request);
+        Holdings holdings = holdings();
+        return new Quote(
+                prepared.order(),
+                prepared.plan(),
+                holdings,
+                holdings.sum(Holdings.State.SPENDABLE) - prepared.cost());
+    }
+
     /**
-     * Plans a payment without side effects. If the wallet knows the request's ID, only the unpaid part is planned.
+     * Plans a payment without side effects, and reads only as many coins as it needs. If the wallet knows the request's
+     * ID, only the unpaid part is planned.
      *
      * @throws WalletException if the ID belongs to another payment, an address is on another network, funds are
-     *     insufficient, or the node does not confirm a previously final transaction of this ID
+     *     insufficient, the wallet file has no room for it, or the node does not confirm a previously final transaction
+     *     of this ID
      */
-    public Quote quote(Order request) throws WalletException, NodeException, InterruptedException {
+    public Prepared prepare(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
             if (recipient.address().network() != file.wallet().network()) {
                 throw new WalletException(
@@ -119,15 +161,70 @@ public final class Account {
                             + " belongs to a payment with other recipients or amounts; nothing was sent");
         }
         requireStillFinal(order);
-        Holdings holdings = holdings();
-        PaymentPlan plan = plan(order, holdings.coins(Holdings.State.SPENDABLE));
+        requireRoomForId(order);
+        CoinSearch search = search();
+        PaymentPlan plan = plan(order, search);
+        requireRoomForCoins(plan);
         long away =
                 Recipient.total(
                         plan.paid().stream()
                                 .filter(one -> !keys.containsKey(one.address()))
                                 .toList());
-        return new Quote(
-                order, plan, holdings, holdings.sum(Holdings.State.SPENDABLE) - away - plan.fee());
+        return new Prepared(order, plan, away + plan.fee(), search.spendable());
+    }
+
+    private void requireRoomForId(Order order) throws WalletException {
+        if (order.id().isPresent()
+                && order.parts().isEmpty()
+                && file.wallet().paymentIds() + order.recipients().size() > Wallet.MAX_PAYMENT_IDS) {
+            throw new WalletException(
+                    WalletException.Reason.BAD_INPUT,
+                    "a wallet remembers the ids of at most %d payments, and this one has no room for another; nothing was sent. Drop the oldest with time-cli wallet forget-ids"
+                            .formatted(Wallet.MAX_PAYMENT_IDS));
+        }
+    }
+
+    private void requireRoomForCoins(PaymentPlan plan) throws WalletException {
+        int pending = file.wallet().reserved().size();
+        int added = plan.coins().size();
+        if (added > 0 && pending + added > Wallet.MAX_PENDING_COINS) {
+            throw new WalletException(
+                    WalletException.Reason.BAD_INPUT,
+                    "a wallet's pending payments can spend at most %d coins, and they already spend %d; nothing was sent. Complete them first with time-cli wallet resend"
+                            .formatted(Wallet.MAX_PENDING_COINS, pending));
+        }
+    }
+
+    private CoinSearch search() {
+        return new CoinSearch(node, keys.keySet(), file.wallet().reserved(), progress);
+    }
+
+    /** Like {@link Registration#fund}, with as many of the wallet's spendable coins as that needs. */
+    public Registration.Funding fund(Optional<Coin> deposit, long locked, UnaryOperator<Address> owner)
+            throws WalletException, NodeException, InterruptedException {
+        RuleSet rules = node.rules();
+        return search().until(
+                        Math.max(0, locked - deposit.map(Coin::value).orElse(0L)),
+                        coins -> Registration.fund(coins, deposit, locked, owner, rules),
+                        _ -> true);
+    }
+
+    /**
+     * Merges the spendable coins; see {@link CoinMerge}. Coins are left as they are if the least fee would take over half
+     * of their value.
+     *
+     * @param target the address for all coins; if empty, the coins of each address stay there
+     * @param step calls {@link #send(PaymentPlan.Draft, Duration)}, or is {@link CoinMerge#simulation}
+     * @throws WalletException if the target is not an address of this wallet
+     */
+    public CoinMerge.Tally merge(Optional<Address> target, CoinMerge.Step step)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        if (target.isPresent() && !keys.containsKey(target.get())) {
+            throw new WalletException(
+                    WalletException.Reason.BAD_INPUT,
+                    target.get() + " is not an address of this wallet; nothing was sent");
+        }
+        return new CoinMerge(node, addresses(), file.wallet().reserved(), target, step, notices).run();
     }
 
     /** Never pays again automatically, because anyone who kept a dropped transaction can resubmit it. */
@@ -151,53 +248,53 @@ public final class Account {
         }
     }
 
-    private PaymentPlan plan(Order order, List<Coin> coins)
+    private PaymentPlan plan(Order order, CoinSearch search)
             throws WalletException, NodeException, InterruptedException {
         if (!order.isOpen()) {
             return PaymentPlan.EMPTY;
         }
-        PaymentPlan cheapest =
-                order.sweep()
-                        ? PaymentPlan.sweep(coins, order.recipients().getFirst().address())
-                        : PaymentPlan.pay(coins, order.unpaid(), node.rules());
-        if (FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()) {
-            return cheapest;
-        }
-        PaymentPlan plan =
-                order.sweep()
-                        ? FeeBySize.sweep(cheapest)
-                        : FeeBySize.pay(coins, order.unpaid(), node.rules()).orElse(cheapest);
-        notices.accept(
-                FeeBySize.isPaid(plan)
-                        ? "blocks are crowded, so the fee follows the payment's size: 0.001 TIME per 1,000 bytes"
-                        : "blocks are crowded, and the coins are too small to pay for their size, so the payment may have to wait");
-        return plan;
+        PaymentPlanner planner = new PaymentPlanner(node, notices);
+        return order.sweep()
+                ? planner.sweep(search.all(), order.recipients().getFirst().address())
+                : planner.pay(search, order.unpaid());
+    }
+
+    /** Like {@link #send(Prepared, Duration)}. */
+    public Receipt send(Quote quote, Duration timeout)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        return send(quote.order(), quote.plan(), timeout);
     }
 
     /**
-     * Signs and stores a quote's transactions, then submits every pending transaction of the order. If this throws
+     * Signs and stores a payment's transactions, then submits every pending transaction of the order. If this throws
      * anything other than an {@link InterruptedException}, nothing was submitted.
      *
      * @param timeout how long to wait for each transaction to become final
-     * @throws WalletException if another transaction has spent one of the coins since the quote
+     * @throws WalletException if another transaction has spent one of the coins since it was planned
      */
-    public Receipt send(Quote quote, Duration timeout)
+    public Receipt send(Prepared payment, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
-        requireNoConflict(quote.plan().coins());
+        return send(payment.order(), payment.plan(), timeout);
+    }
+
+    private Receipt send(Order earlier, PaymentPlan plan, Duration timeout)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        requireNoConflict(plan.coins());
         List<PendingSpend> signed = new ArrayList<>();
-        List<Order.Part> parts = new ArrayList<>(quote.order().parts());
-        for (PaymentPlan.Draft draft : quote.plan().drafts()) {
+        List<Order.Part> parts = new ArrayList<>(earlier.parts());
+        for (PaymentPlan.Draft draft : plan.drafts()) {
             if (!signed.isEmpty()) {
                 progress.accept(
                         "signing transaction "
                                 + (signed.size() + 1)
                                 + " of "
-                                + quote.plan().drafts().size());
+                                + plan.drafts().size());
             }
             signed.add(sign(draft.coins(), draft.outputs()));
             parts.add(new Order.Part(signed.getLast().txid(), draft.paid(), draft.fee()));
         }
-        Order order = quote.order().withParts(parts);
+        Order order = earlier.withParts(parts);
+        beforeSending.accept(order.txids());
         Wallet wallet = file.update(content -> content.withOrder(order, signed));
         List<PendingSpend> pending =
                 order.txids().stream().flatMap(txid -> wallet.pending(txid).stream()).toList();
@@ -220,15 +317,22 @@ public final class Account {
             throws WalletException, NodeException, InterruptedException, IOException {
         requireNoConflict(coins);
         PendingSpend spend = sign(coins, outputs);
+        beforeSending.accept(List.of(spend.txid()));
         file.update(content -> content.withPending(spend));
         return outbox.deliver(List.of(spend), timeout, true);
+    }
+
+    /** Like {@link #send(List, List, Duration)}, for a planned transaction. */
+    public Map<Hash, SpendOutcome> send(PaymentPlan.Draft draft, Duration timeout)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        return send(draft.coins(), draft.outputs(), timeout);
     }
 
     /** A double spend may freeze a coin permanently, so the node is queried again just before signing. */
     private void requireNoConflict(List<Coin> coins)
             throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> free =
-                node.outputs(coins.stream().map(Coin::owner).collect(Collectors.toSet())).stream()
+                OutputScan.find(node, coins.stream().collect(Collectors.toMap(Coin::outpoint, Coin::owner, (first, _) -> first))).stream()
                         .filter(output ->
                                 !(output.hold().orElse(null) instanceof WalletNode.Hold.Spend))
                         .map(output -> output.coin().outpoint())

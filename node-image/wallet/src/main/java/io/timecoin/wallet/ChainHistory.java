@@ -27,6 +27,13 @@ public interface ChainHistory {
         }
     }
 
+    /**
+     * A page of limited size.
+     *
+     * @param more whether the chain has transactions of these addresses after the page's end
+     */
+    record Part(Page page, boolean more) {}
+
     /** The height of the newest block. */
     long height() throws NodeException, InterruptedException;
 
@@ -40,4 +47,10 @@ public interface ChainHistory {
      */
     Page received(Collection<Address> owners, Optional<DepositCursor> after)
             throws NodeException, InterruptedException;
+
+    /** Like {@link #received}, but may stop early so that the page stays small. By default it does not. */
+    default Part receivedNext(Collection<Address> owners, Optional<DepositCursor> after)
+            throws NodeException, InterruptedException {
+        return new Part(received(owners, after), false);
+    }
 }

@@ -161,24 +161,29 @@ public final class CoinSelection {
     }
 
     static WalletException insufficient(List<Coin> coins, long amount) {
+        return insufficient(coins.size(), sum(coins), amount);
+    }
+
+    static WalletException insufficient(long coins, long sum, long amount) {
         String limit =
-                coins.size() > MAX_INPUTS && sum(coins) - amount >= Fees.least(amount)
+                coins > MAX_INPUTS && sum - amount >= Fees.least(amount)
                         ? "; one transaction takes "
                                 + MAX_INPUTS
-                                + " coins at most: send to yourself first to merge them"
+                                + " coins at most: merge them first with time-cli wallet merge"
                         : "";
         return new WalletException(
                 Reason.INSUFFICIENT_FUNDS,
-                "%s TIME in %d coins can be spent now, and %s TIME and a fee of at least %s TIME are needed%s"
+                "%s TIME in %d %s can be spent now, and %s TIME and a fee of at least %s TIME are needed%s"
                         .formatted(
-                                time(sum(coins)),
-                                coins.size(),
+                                time(sum),
+                                coins,
+                                coins == 1 ? "coin" : "coins",
                                 time(amount),
                                 time(Fees.least(amount)),
                                 limit));
     }
 
-    private static String time(long units) {
+    static String time(long units) {
         return BigDecimal.valueOf(units)
                 .divide(BigDecimal.valueOf(TxOutput.UNITS_PER_TIME))
                 .stripTrailingZeros()

@@ -29,37 +29,83 @@ public record DepositFeed(ChainHistory chain) {
         }
     }
 
+    /** Receives a long list of deposits in pages. */
+    public interface Reader {
+        /** @param isLast whether the page reaches the end of the chain */
+        void read(Page page, boolean isLast) throws IOException;
+    }
+
     /**
-     * Lists the deposits to a wallet. The file may be an old copy, so this also scans the addresses after its last one,
-     * and stores those that are used.
+     * Lists the deposits to the {@link #addressesOf addresses of} a wallet, all in memory.
      *
      * @param gap the number of consecutive unused addresses that ends the scan
      * @throws WalletException if the node's chain does not contain the cursor's block
      */
     public Page ofWallet(WalletFile file, AddressScan scan, int gap, Optional<DepositCursor> after)
             throws WalletException, NodeException, InterruptedException, IOException {
+        return ofAddresses(addressesOf(file, scan, gap), after);
+    }
+
+    /**
+     * Returns the addresses at which a wallet may have deposits. The file may be an old copy, so this also scans the
+     * addresses after its last one, and stores those that are used.
+     *
+     * @param gap the number of consecutive unused addresses that ends the scan
+     */
+    public static Set<Address> addressesOf(WalletFile file, AddressScan scan, int gap)
+            throws NodeException, InterruptedException, IOException {
         AddressScan.Result found = scan.scan(file.wallet(), gap);
         Wallet wallet = file.update(content -> content.withDerived(found.count()));
         Set<Address> owners = new HashSet<>(wallet.addresses(0, wallet.derived()));
         wallet.imported().forEach(seed -> owners.add(OwnedKey.of(seed).address(wallet.network())));
         // One of these may be paid between the scan and the listing; the next scan stores it.
         owners.addAll(found.unused());
-        return ofAddresses(owners, after);
+        return owners;
     }
 
     /**
-     * Lists the deposits to a set of addresses, excluding transactions that spend from any of them.
+     * Lists the deposits to a set of addresses, all in memory, excluding transactions that spend from any of them.
      *
      * @throws WalletException if the node's chain does not contain the cursor's block
      */
     public Page ofAddresses(Set<Address> owners, Optional<DepositCursor> after)
             throws WalletException, NodeException, InterruptedException {
+        Head head = headAfter(after);
+        return deposits(owners, chain.received(owners, after), head);
+    }
+
+    /**
+     * Like {@link #ofAddresses}, for any number of deposits. Each page is checked against a rewind before the reader gets
+     * it, so the pages before a failure can be credited.
+     */
+    public void read(Set<Address> owners, Optional<DepositCursor> after, Reader reader)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        Optional<DepositCursor> cursor = after;
+        ChainHistory.Part part;
+        do {
+            Head head = headAfter(cursor);
+            part = chain.receivedNext(owners, cursor);
+            Page page = deposits(owners, part.page(), head);
+            reader.read(page, !part.more());
+            cursor = Optional.of(page.cursor());
+        } while (part.more());
+    }
+
+    /** The newest block before a query. If it is still there afterwards, no rewind came in between. */
+    private record Head(long height, Optional<Hash> hash) {}
+
+    private Head headAfter(Optional<DepositCursor> cursor)
+            throws WalletException, NodeException, InterruptedException {
         long height = chain.height();
-        Optional<Hash> head = chain.blockHash(height);
-        if (after.isPresent()) {
-            requireOnChain(after.get(), height);
+        Head head = new Head(height, chain.blockHash(height));
+        if (cursor.isPresent()) {
+            requireOnChain(cursor.get(), height);
         }
-        ChainHistory.Page page = chain.received(owners, after);
+        return head;
+    }
+
+    private Page deposits(Set<Address> owners, ChainHistory.Page page, Head head)
+            throws WalletException, NodeException, InterruptedException {
         Map<Long, Optional<Hash>> hashes = new HashMap<>();
         List<Deposit> deposits = new ArrayList<>();
         List<Coin> collateral = new ArrayList<>();
@@ -74,11 +120,11 @@ public record DepositFeed(ChainHistory chain) {
             }
         }
         DepositCursor end = withHash(page.end(), hashes);
-        if (!chain.blockHash(height).equals(head)) {
+        if (!chain.blockHash(head.height()).equals(head.hash())) {
             throw new WalletException(
                     WalletException.Reason.UNCONFIRMED,
                     "block %d changed while the deposits were read: the chain was rewound, or several nodes answer at this address. Try again"
-                            .formatted(height));
+                            .formatted(head.height()));
         }
         return new Page(deposits, collateral, end);
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Plans transactions that pay for their size, so that they need not wait while blocks are crowded (finality.md, Admission). */
 final class FeeBySize {
     /** Waiting is better than paying more than a coin's value divided by this. */
-    private static final int VALUE_DIVISOR = 2;
+    static final int VALUE_DIVISOR = 2;
 
     /** The serialized size of an input with its key and signature. */
     private static final long INPUT_BYTES = 144;
@@ -24,7 +24,11 @@ final class FeeBySize {
 
     /** Whether every transaction of the plan pays for its size. */
     static boolean isPaid(PaymentPlan plan) {
-        return plan.drafts().stream().allMatch(draft -> shortfall(draft) <= 0);
+        return plan.drafts().stream().allMatch(FeeBySize::isPaid);
+    }
+
+    static boolean isPaid(Draft draft) {
+        return shortfall(draft) <= 0;
     }
 
     /** Returns the sweep with the fees taken from its amounts, for each transaction whose coins are worth that. */

@@ -1,8 +1,6 @@
 package io.timecoin.wallet;
 
-import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.time.Duration;
@@ -104,9 +102,13 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         Duration pause = INITIAL_BACKOFF;
         for (boolean first = true; ; first = false) {
             SpendOutcome outcome = attempt(spend, first, first && unsent);
-            if (!(outcome instanceof SpendOutcome.Pending) || !pace.now().isBefore(deadline)) {
+            if (!(outcome instanceof SpendOutcome.Pending(String reason))
+                    || !pace.now().isBefore(deadline)) {
                 return outcome;
             }
+            progress.accept(
+                    "waiting up to %d s for %s to become final: %s"
+                            .formatted(timeout.toSeconds(), spend.txid(), reason));
             pace.sleep(pause);
             pause = Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), MAX_BACKOFF));
         }
@@ -196,16 +198,10 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                                 : "unknown, because this node does not have its coins; the node is behind, or the chain was rewound"));
     }
 
-    /** Fetches the signers' unspent outputs in one query instead of one per input. */
+    /** Returns the inputs of these transactions that no final transaction spends. */
     private Set<OutPoint> unspent(List<PendingSpend> spends)
             throws NodeException, InterruptedException {
-        Set<Address> owners =
-                spends.stream()
-                        .flatMap(spend -> spend.transaction().inputs().stream())
-                        .flatMap(input -> SpendProof.parse(input.scriptSig()).stream())
-                        .map(proof -> Address.of(proof.key(), file.wallet().network()))
-                        .collect(Collectors.toSet());
-        return node.outputs(owners).stream()
+        return OutputScan.find(node, PendingSpend.inputs(spends, file.wallet().network())).stream()
                 .map(output -> output.coin().outpoint())
                 .collect(Collectors.toSet());
     }

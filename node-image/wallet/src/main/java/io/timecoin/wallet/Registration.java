@@ -10,9 +10,7 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MembershipRecord;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -88,7 +86,7 @@ public final class Registration {
                     WalletException.Reason.INSUFFICIENT_FUNDS,
                     "the collateral is locked by one transaction, which takes at most "
                             + CoinSelection.MAX_INPUTS
-                            + " coins: send the amount to one of your own addresses first to merge them");
+                            + " coins: merge them first with time-cli wallet merge");
         }
         return found.orElseThrow(() -> CoinSelection.insufficient(coins, locked));
     }
@@ -127,11 +125,11 @@ public final class Registration {
         if (!rules.chargesGains()) {
             return funding.locked() + funding.change();
         }
-        Map<Address, Long> gains = new HashMap<>();
-        gains.merge(funding.owner(), funding.locked(), Long::sum);
-        gains.merge(funding.changeTo(), funding.change(), Long::sum);
-        funding.coins().forEach(coin -> gains.merge(coin.owner(), -coin.value(), Long::sum));
-        return gains.values().stream().mapToLong(gain -> Math.max(0, gain)).sum();
+        return SelfPayment.gains(
+                funding.coins(),
+                List.of(
+                        new Recipient(funding.owner(), funding.locked()),
+                        new Recipient(funding.changeTo(), funding.change())));
     }
 
     /**

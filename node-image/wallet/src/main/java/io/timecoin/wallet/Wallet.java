@@ -39,6 +39,15 @@ public record Wallet(
     /** Maximum number of derived addresses. Each command derives all their keys, which takes seconds at this limit. */
     public static final int MAX_ADDRESSES = 100_000;
 
+    /** Maximum number of coins that a wallet's pending payments spend. The file holds them all, and must fit a heap of 256 MB. */
+    public static final int MAX_PENDING_COINS = 50_000;
+
+    /**
+     * Maximum number of payment IDs, for the same reason. An ID of a payment with several recipients counts once for each
+     * of them.
+     */
+    public static final int MAX_PAYMENT_IDS = 100_000;
+
     public Wallet {
         if (derived < 1 || derived > MAX_ADDRESSES) {
             throw new IllegalArgumentException(
@@ -133,6 +142,33 @@ public record Wallet(
     /** The order with this id. */
     public Optional<Order> order(String id) {
         return orders.stream().filter(order -> order.id().equals(Optional.of(id))).findFirst();
+    }
+
+    /** Returns how much of {@link #MAX_PAYMENT_IDS} is used. */
+    int paymentIds() {
+        return orders.stream()
+                .filter(order -> order.id().isPresent())
+                .mapToInt(order -> order.recipients().size())
+                .sum();
+    }
+
+    /**
+     * Returns a copy without the IDs of the oldest payments, which can then be paid again. A payment that is pending or
+     * only partly paid keeps its ID.
+     *
+     * @param kept the number of newest IDs to keep
+     */
+    public Wallet withNewestIds(int kept) {
+        Set<Hash> open = pending.stream().map(PendingSpend::txid).collect(Collectors.toSet());
+        long older = orders.stream().filter(order -> order.id().isPresent()).count() - kept;
+        List<Order> rest = new ArrayList<>();
+        for (Order order : orders) {
+            boolean isOld = order.id().isPresent() && older-- > 0;
+            if (!isOld || order.isOpen() || order.txids().stream().anyMatch(open::contains)) {
+                rest.add(order);
+            }
+        }
+        return with(pending, rest);
     }
 
     /** Returns a copy with an imported key, whose address stops being watch-only. A known key changes nothing. */

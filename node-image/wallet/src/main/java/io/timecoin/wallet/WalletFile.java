@@ -137,6 +137,19 @@ public final class WalletFile implements AutoCloseable {
     }
 
     /**
+     * Checks, before a passphrase is asked for, that {@link #open} will find a file.
+     *
+     * @throws WalletException if there is none
+     */
+    public static void requirePresent(Path file) throws WalletException {
+        if (!Files.exists(file)) {
+            throw new WalletException(
+                    Reason.FILE,
+                    "there is no wallet " + file + "; create one with time-cli wallet create");
+        }
+    }
+
+    /**
      * Checks a passphrase for {@link #create} or {@link #changePassphrase}.
      *
      * @throws WalletException if it is too short
@@ -191,11 +204,7 @@ public final class WalletFile implements AutoCloseable {
     public static WalletFile open(Path path, char[] passphrase, BooleanSupplier certain)
             throws WalletException, IOException {
         Path file = SafeFile.target(path);
-        if (!Files.exists(file)) {
-            throw new WalletException(
-                    Reason.FILE,
-                    "there is no wallet " + file + "; create one with time-cli wallet create");
-        }
+        requirePresent(file);
         Bytes secret = Passphrase.encode(passphrase);
         FileChannel lock = lock(file);
         try {

@@ -13,8 +13,34 @@ import java.util.Optional;
 
 /** The node operations that a wallet needs. The wallet library opens no connections itself. */
 public interface WalletNode {
+    /** The most addresses that {@link #outputsAfter} and {@link #summary} are asked about at once: a node's limit. */
+    int MAX_OWNERS = 1_000;
+
     /** An output that no final transaction spends, with the reason why it is not spendable, if any. */
     record Output(Coin coin, Optional<Hold> hold) {}
+
+    /**
+     * A part of a listing of outputs.
+     *
+     * @param more whether others may follow; the page is then not empty
+     */
+    record OutputPage(List<Output> outputs, boolean more) {
+        public OutputPage {
+            outputs = List.copyOf(outputs);
+        }
+    }
+
+    /**
+     * The totals of the outputs that no final transaction spends.
+     *
+     * @param total units of 10^-8 TIME
+     * @param held those of the outputs that are not spendable
+     */
+    record Summary(long coins, long total, List<Output> held) {
+        public Summary {
+            held = List.copyOf(held);
+        }
+    }
 
     /** Why an output is not spendable. */
     sealed interface Hold {
@@ -47,6 +73,29 @@ public interface WalletNode {
 
     /** Returns all outputs of these addresses that no final transaction spends, without a page limit. */
     List<Output> outputs(Collection<Address> owners) throws NodeException, InterruptedException;
+
+    /**
+     * Returns a page of {@link #outputs}. Pages are in the order of transaction IDs. The default is one page with all
+     * the rest, which does not scale to a reward address.
+     *
+     * @param after the last output of the previous page, or any other position
+     * @param limit the size of a page after which there are more
+     */
+    default OutputPage outputsAfter(Collection<Address> owners, Optional<OutPoint> after, int limit)
+            throws NodeException, InterruptedException {
+        return new OutputPage(
+                outputs(owners).stream()
+                        .filter(output ->
+                                after.isEmpty() || output.coin().outpoint().compareTo(after.get()) > 0)
+                        .toList(),
+                false);
+    }
+
+    /** Returns the totals of {@link #outputs}, if the node can give them without listing every output. */
+    default Optional<Summary> summary(Collection<Address> owners)
+            throws NodeException, InterruptedException {
+        return Optional.empty();
+    }
 
     /** Whether any of these addresses has ever been paid. */
     boolean anyUsed(List<Address> addresses) throws NodeException, InterruptedException;

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -151,6 +152,47 @@ class AccountTest {
         account.send(account.quote(order), TIMEOUT);
 
         assertThat(node.received(SHOP)).isEqualTo(600 * TIME);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void aPaymentToTheAddressOfItsCoinsCostsTheMinimumOrItsSize(boolean sweeps, boolean isCrowded) throws Exception {
+        IntStream.range(0, 50).forEach(_ -> node.mint(own, 2_000 * TIME));
+        if (isCrowded) {
+            node.crowdBlocks();
+        }
+        Order order =
+                sweeps
+                        ? Order.sweep(Optional.empty(), own)
+                        : Order.pay(Optional.empty(), List.of(new Recipient(own, 99_000 * TIME)));
+
+        Account.Receipt receipt = account.send(account.prepare(order), TIMEOUT);
+
+        assertThat(receipt.outcomes().values()).containsExactly(new SpendOutcome.Final());
+        assertThat(receipt.order().fee())
+                .isEqualTo(100_000 * TIME - node.unspent(List.of(own)))
+                .isLessThanOrEqualTo(isCrowded ? Fees.forSize(52 * 144) : Fees.MINIMUM);
+    }
+
+    @Test
+    void aWalletThatIsFullOfIdsRefusesANewOneUntilTheOldestAreForgotten() throws Exception {
+        node.mint(own, 100 * TIME);
+        node.mint(own, 100 * TIME);
+        account.send(account.prepare(order("pending", 5)), Duration.ZERO);
+        List<Recipient> many = Collections.nCopies(Order.MAX_RECIPIENTS, new Recipient(SHOP, 1));
+        Order.Part part = new Order.Part(Hash.ZERO, List.of(new Recipient(SHOP, many.size())), 0);
+        List<Order> orders = new ArrayList<>(file.wallet().orders());
+        IntStream.range(0, Wallet.MAX_PAYMENT_IDS / many.size())
+                .forEach(i -> orders.add(new Order(Optional.of("old-" + i), many, false, List.of(part))));
+        file.update(old -> new Wallet(old.network(), old.chainId(), old.mnemonic(), 1, List.of(), old.pending(), old.book(), orders));
+
+        assertThatThrownBy(() -> account.prepare(order("new", 1))).hasMessageContaining("wallet forget-ids");
+        assertThat(account.prepare(order("pending", 5)).plan().drafts()).isEmpty();
+
+        file.update(wallet -> wallet.withNewestIds(1));
+
+        assertThat(file.wallet().orders()).map(order -> order.id().orElseThrow()).containsExactly("pending", "old-99");
+        assertThat(account.prepare(order("new", 1)).plan().drafts()).hasSize(1);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -267,6 +268,18 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
                                                 coin,
                                                 Optional.ofNullable(holds.get(coin.outpoint()))))
                                 .toList());
+    }
+
+    @Override
+    public OutputPage outputsAfter(Collection<Address> owners, Optional<OutPoint> after, int limit)
+            throws NodeException {
+        List<Output> page =
+                outputs(owners).stream()
+                        .filter(one -> after.isEmpty() || one.coin().outpoint().compareTo(after.get()) > 0)
+                        .sorted(Comparator.comparing(one -> one.coin().outpoint()))
+                        .limit(limit)
+                        .toList();
+        return new OutputPage(page, page.size() == limit);
     }
 
     @Override

@@ -1,0 +1,171 @@
+package io.timecoin.wallet;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+
+/**
+ * Merges any number of coins into one for each address, in steps of one transaction. A step is final before the next is
+ * signed, so the wallet file holds one step at most, and a merge that was interrupted is continued by starting another.
+ * One instance does one merge. Amounts are units of 10^-8 TIME.
+ */
+public final class CoinMerge {
+    /** Addresses that are listed together. Each may hold back a transaction's worth of coins in memory. */
+    private static final int ADDRESSES_AT_ONCE = 100;
+
+    private final WalletNode node;
+    private final List<Address> owners;
+    private final Set<OutPoint> reserved;
+    private final Optional<Address> target;
+    private final Step step;
+    private final PaymentPlanner planner;
+
+    /** The coins that wait for a step, by the address that they will be merged at. */
+    private final Map<Address, List<Coin>> waiting = new LinkedHashMap<>();
+
+    /** The results of the steps, which the listing may show again, and which are merged with each other last. */
+    private final Map<OutPoint, Coin> results = new LinkedHashMap<>();
+
+    private Tally tally = new Tally(0, 0, 0);
+
+    /**
+     * The steps that a merge has completed.
+     *
+     * @param removed by how many coins the wallet has become smaller
+     */
+    public record Tally(int transactions, long removed, long fee) {}
+
+    /** Performs or simulates one transaction of a merge. */
+    public interface Step {
+        /**
+         * Returns the transaction's ID once it is final, or empty to end the merge.
+         *
+         * @param before the steps so far
+         */
+        Optional<Hash> perform(PaymentPlan.Draft draft, Tally before)
+                throws WalletException, NodeException, InterruptedException, IOException;
+    }
+
+    CoinMerge(
+            WalletNode node,
+            List<Address> owners,
+            Set<OutPoint> reserved,
+            Optional<Address> target,
+            Step step,
+            Consumer<String> notices) {
+        this.node = node;
+        this.owners = owners;
+        this.reserved = reserved;
+        this.target = target;
+        this.step = step;
+        Set<String> said = new HashSet<>();
+        this.planner =
+                new PaymentPlanner(
+                        node,
+                        notice -> {
+                            if (said.add(notice)) {
+                                notices.accept(notice);
+                            }
+                        });
+    }
+
+    /** Returns a step that sends nothing, with which a merge only counts its cost. */
+    public static Step simulation() {
+        return (_, before) ->
+                Optional.of(Sha256.hash(Bytes.utf8("simulated step " + before.transactions())));
+    }
+
+    Tally run() throws WalletException, NodeException, InterruptedException, IOException {
+        for (List<Address> group :
+                owners.stream().gather(Gatherers.windowFixed(ADDRESSES_AT_ONCE)).toList()) {
+            if (!mergeFullSteps(group) || (target.isEmpty() && !mergeRest())) {
+                return tally;
+            }
+        }
+        mergeRest();
+        return tally;
+    }
+
+    /** Returns false if a step has ended the merge. */
+    private boolean mergeFullSteps(List<Address> group)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        OutputScan scan = new OutputScan(node, group, _ -> {});
+        while (scan.hasNext()) {
+            for (WalletNode.Output output : scan.next()) {
+                Coin coin = output.coin();
+                if (CoinSearch.isSpendable(output, reserved)
+                        && !results.containsKey(coin.outpoint())
+                        && !enqueue(coin)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean enqueue(Coin coin)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        Address to = target.orElse(coin.owner());
+        List<Coin> coins = waiting.computeIfAbsent(to, _ -> new ArrayList<>());
+        coins.add(coin);
+        if (coins.size() < CoinSelection.MAX_INPUTS) {
+            return true;
+        }
+        waiting.remove(to);
+        return merge(coins, to);
+    }
+
+    /** Merges the results with each other and with the coins that filled no step, until each address has one coin. */
+    private boolean mergeRest()
+            throws WalletException, NodeException, InterruptedException, IOException {
+        while (!results.isEmpty()) {
+            Coin result = results.values().iterator().next();
+            results.remove(result.outpoint());
+            if (!enqueue(result)) {
+                return false;
+            }
+        }
+        for (Map.Entry<Address, List<Coin>> rest : waiting.entrySet()) {
+            List<Coin> coins = rest.getValue();
+            boolean isMerged = coins.size() == 1 && coins.getFirst().owner().equals(rest.getKey());
+            if (!isMerged && !merge(coins, rest.getKey())) {
+                return false;
+            }
+        }
+        waiting.clear();
+        results.clear();
+        return true;
+    }
+
+    private boolean merge(List<Coin> coins, Address to)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        if (CoinSelection.sum(coins) / FeeBySize.VALUE_DIVISOR < Fees.MINIMUM) {
+            return true;
+        }
+        PaymentPlan.Draft draft = planner.sweep(coins, to).drafts().getFirst();
+        Optional<Hash> txid = step.perform(draft, tally);
+        if (txid.isPresent()) {
+            OutPoint result = new OutPoint(txid.get(), 0);
+            results.put(result, new Coin(result, draft.paid().getFirst().amount(), to));
+            tally =
+                    new Tally(
+                            tally.transactions() + 1,
+                            tally.removed() + coins.size() - 1,
+                            tally.fee() + draft.fee());
+        }
+        return txid.isPresent();
+    }
+}

@@ -1,0 +1,70 @@
+package io.timecoin.wallet;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.RuleSet;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Plans payments with the least fee, or with the fee by size while blocks are crowded.
+ *
+ * @param notices receives the reason for a fee that is higher than usual
+ */
+record PaymentPlanner(WalletNode node, Consumer<String> notices) {
+    /** Coins to search for a single transaction that suffices, before a payment is split into several. */
+    private static final int SEARCH_BEFORE_SPLIT = 10_000;
+
+    /** @param isCrowded whether blocks are crowded and the least fee would not pay for the plan's size */
+    private record Priced(PaymentPlan plan, boolean isCrowded) {
+        boolean mayWait() {
+            return isCrowded && !FeeBySize.isPaid(plan);
+        }
+    }
+
+    PaymentPlan pay(CoinSearch search, List<Recipient> recipients)
+            throws WalletException, NodeException, InterruptedException {
+        RuleSet rules = node.rules();
+        return announce(
+                search.until(
+                        Recipient.total(recipients),
+                        coins -> pay(coins, recipients, rules),
+                        priced ->
+                                !priced.mayWait()
+                                        && (priced.plan().drafts().size() == 1
+                                                || search.count() >= SEARCH_BEFORE_SPLIT)));
+    }
+
+    private Priced pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
+            throws WalletException, NodeException, InterruptedException {
+        PaymentPlan cheapest =
+                SelfPayment.discount(PaymentPlan.pay(coins, recipients, rules), rules, false, false);
+        if (FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()) {
+            return new Priced(cheapest, false);
+        }
+        return new Priced(
+                FeeBySize.pay(coins, recipients, rules)
+                        .map(plan -> SelfPayment.discount(plan, rules, false, true))
+                        .orElse(cheapest),
+                true);
+    }
+
+    /** Plans to send all these coins, less the fees. */
+    PaymentPlan sweep(List<Coin> coins, Address to)
+            throws WalletException, NodeException, InterruptedException {
+        PaymentPlan cheapest =
+                SelfPayment.discount(PaymentPlan.sweep(coins, to), node.rules(), true, false);
+        return FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()
+                ? cheapest
+                : announce(new Priced(FeeBySize.sweep(cheapest), true));
+    }
+
+    private PaymentPlan announce(Priced priced) {
+        if (priced.isCrowded()) {
+            notices.accept(
+                    priced.mayWait()
+                            ? "blocks are crowded, and the coins are too small to pay for their size, so the payment may have to wait"
+                            : "blocks are crowded, so the fee follows the payment's size: 0.001 TIME per 1,000 bytes");
+        }
+        return priced.plan();
+    }
+}
