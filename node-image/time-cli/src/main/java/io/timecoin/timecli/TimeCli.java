@@ -16,6 +16,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
+import picocli.CommandLine;
 
 /** Entry point of {@code time-cli}; maps exceptions to messages and exit codes. */
 public final class TimeCli {
@@ -33,8 +34,13 @@ public final class TimeCli {
         List<String> words = CommandTree.withHelpAsOption(List.of(arguments));
         return terminal.execute(
                 TimeCliCommand.commandLine(context, words)
+                        .setExecutionStrategy(typed -> {
+                            terminal.completeHints(new Hints(context, typed));
+                            return new CommandLine.RunLast().execute(typed);
+                        })
                         .setExecutionExceptionHandler((failure, _, _) -> report(failure, context)),
-                words.toArray(String[]::new));
+                TimeCliCommand.HELP,
+                words);
     }
 
     private static int report(Exception failure, CliContext context) {

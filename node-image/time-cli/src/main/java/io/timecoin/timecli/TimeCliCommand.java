@@ -5,6 +5,8 @@ import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.cli.CommandTree;
+import io.timecoin.cli.HelpPage;
+import io.timecoin.cli.UsageErrors;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.finality.FinalityCommand;
@@ -15,6 +17,7 @@ import io.timecoin.timecli.wallet.payment.RequestPayment;
 import io.timecoin.timecli.wallet.payment.Send;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -35,6 +38,36 @@ import picocli.CommandLine.Command;
             CheckedOutput.EXIT_CODE_HELP,
         })
 public final class TimeCliCommand {
+    static final HelpPage HELP =
+            new HelpPage(
+                    List.of(
+                            new HelpPage.Entry("wallet create", "Creates a wallet and shows its recovery phrase"),
+                            new HelpPage.Entry("wallet balance", "Shows what the wallet holds"),
+                            new HelpPage.Entry("send ADDRESS AMOUNT", "Pays, and waits until the payment is final"),
+                            new HelpPage.Entry("request AMOUNT", "Prints a link and a QR code to be paid with")),
+                    List.of(
+                            new HelpPage.Task("Follow payments", "wallet history", "wallet deposits", "wallet pending", "wallet resend", "finality"),
+                            new HelpPage.Task("Keep a wallet", "wallet new-address", "wallet words", "wallet restore", "wallet import", "wallet merge"),
+                            new HelpPage.Task("Run a masternode", "masternode join", "masternode leave", "masternode-list"),
+                            new HelpPage.Task("Ask a node", "get-blockchain-info", "get-block", "get-transaction", "get-balance", "get-peer-info", "get-rules", "get-join-line")),
+                    List.of(
+                            "time-cli wallet create",
+                            "time-cli send TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b 12.5",
+                            "time-cli wallet history -o csv --from 2026-01-01"));
+
+    /** The words that people know from other wallets, with the commands that do the job here. */
+    private static final Map<String, String> HABITS =
+            Map.of(
+                    "balance", "wallet balance",
+                    "pay", "send ADDRESS AMOUNT",
+                    "wallet pay", "send ADDRESS AMOUNT",
+                    "receive", "request AMOUNT",
+                    "getnewaddress", "wallet new-address",
+                    "createwallet", "wallet create",
+                    "listtransactions", "wallet history",
+                    "wallet backup", "wallet words",
+                    "wallet consolidate", "wallet merge");
+
     private TimeCliCommand() {}
 
     /** Builds the parser with all subcommands. */
@@ -44,6 +77,13 @@ public final class TimeCliCommand {
 
     /** Builds only the part of the parser that these arguments need. */
     static CommandLine commandLine(CliContext context, List<String> arguments) {
+        CommandTree tree = tree(context);
+        return tree.commandLine(arguments)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler(new UsageErrors(context.terminal(), tree, HABITS));
+    }
+
+    private static CommandTree tree(CliContext context) {
         List<CommandTree> commands = new ArrayList<>();
         commands.add(WalletCommand.tree(context));
         commands.addAll(
@@ -63,8 +103,6 @@ public final class TimeCliCommand {
                                     List.of()))
                     .ifPresent(commands::add);
         }
-        return CommandTree.of(new TimeCliCommand(), commands)
-                .commandLine(arguments)
-                .setCaseInsensitiveEnumValuesAllowed(true);
+        return CommandTree.of(new TimeCliCommand(), commands);
     }
 }

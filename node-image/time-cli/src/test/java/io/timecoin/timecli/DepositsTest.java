@@ -3,6 +3,7 @@ package io.timecoin.timecli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.wallet.WalletFile;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -82,6 +83,23 @@ class DepositsTest {
         assertThat(deposits("--after", "3:0", "-o", "json")).isZero();
 
         assertThat(shell.out()).contains("7:1:" + BLOCK, TXID);
+    }
+
+    @Test
+    void aLongListIsPrintedPageByPageAsOneJsonObject() throws Exception {
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        parameters ->
+                                parameters.path(1).isNull() && !parameters.path(3).asBoolean()
+                                        ? transfers(parameters).replace("7:1", "6:1").replace("],\"cursor", "],\"more\":true,\"cursor")
+                                        : transfers(parameters));
+
+        assertThat(deposits("-o", "json")).as(shell.err()).isZero();
+
+        JsonNode printed = new JsonMapper().readTree(shell.out());
+        assertThat(printed.path("deposits").findValuesAsText("cursor")).containsExactly("6:1:" + BLOCK, "7:1:" + BLOCK);
+        assertThat(printed.path("cursor").asText()).isEqualTo("7:1:" + BLOCK);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,12 @@ class LargeWalletTest {
     private static final String OTHER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     private static final long DAY = 86_400;
     private static final int REWARDS = 1_200;
+    private static final String SUMMARY =
+            """
+            {"height":9,"held":[],"held_complete":true,"addresses":[{"address":"%s",
+             "confirmed":{"amount":1,"coins":1},"spendable":{"amount":7000000,"coins":1000000},
+             "collateral":{"amount":0,"coins":0},"locked":{"amount":0,"coins":0}}]}
+            """;
 
     private final WalletShell shell;
 
@@ -129,6 +136,45 @@ class LargeWalletTest {
     }
 
     @Test
+    void rowsArePrintedBeforeTheNextPageIsRead() {
+        List<Long> printed = new CopyOnWriteArrayList<>();
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        parameters -> {
+                            printed.add(shell.out().lines().count());
+                            return dailyRewards(parameters);
+                        });
+
+        assertThat(shell.run("wallet", "history", "-o", "csv")).isZero();
+
+        assertThat(printed).endsWith(0L, 1L + WalletCalls.MAX_TRANSFERS);
+    }
+
+    @Test
+    void aHistoryThatReachesIntoPrunedBlocksSaysSoAlsoIfTheLimitEndsIt() {
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        parameters -> dailyRewards(parameters).replace("from\":0", "from\":" + (REWARDS - 10)));
+
+        assertThat(shell.run("wallet", "history", "--limit", "5")).isZero();
+        assertThat(shell.err()).isEmpty();
+        assertThat(shell.run("wallet", "history", "--limit", "20")).isZero();
+        assertThat(shell.err()).contains("has pruned the blocks below " + (REWARDS - 10));
+    }
+
+    @Test
+    void aBalanceFromTheNodesTotalsListsNoCoin() {
+        shell.node().answer("getaddresssummary", SUMMARY.formatted(shell.address()));
+
+        assertThat(shell.run("wallet", "balance")).as(shell.err()).isZero();
+
+        assertThat(shell.out()).contains("spendable  7000000.0", "coins      1000000");
+        assertThat(shell.node().calls()).noneMatch(call -> call.startsWith("listunspent") && call.contains(shell.address()));
+    }
+
+    @Test
     void collateralAndFrozenCoinsAreShownWithTheirCause() {
         String masternode =
                 ",\"masternode\":{\"public_key\":\"%064x\",\"name\":\"mine\",\"tier\":\"Bronze\",\"reward_address\":\"%s\"}"
@@ -164,7 +210,7 @@ class LargeWalletTest {
         shell.node().answer("listunspent", "[" + coin(1, 5, shell.address(), "") + "]");
         shell.node()
                 .refuse(
-                        "listunspent[0,%d,[\"%s\"],10000,null,true]"
+                        "listunspent[0,%d,[\"%s\"],1000,null,true]"
                                 .formatted(Long.MAX_VALUE, shell.address()),
                         "{\"code\":-32602,\"message\":\"6 parameters are too many\"}");
 

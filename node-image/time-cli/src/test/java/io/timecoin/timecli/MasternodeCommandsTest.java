@@ -25,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 class MasternodeCommandsTest {
 
     private static final int NEWCOMER = 9;
+    private static final String REGISTRATION =
+            """
+            {"awaits_block":true,"masternode":{"public_key":"%s","tier":"Free","reward_address":"%s","name":"mine"}}
+            """;
 
     private final Path folder;
     private final WalletShell shell;
@@ -139,6 +143,41 @@ class MasternodeCommandsTest {
 
         assertThat(leave(4)).isZero();
         assertThat(shell.err()).contains("mine keeps its seat until the others have a live quorum");
+    }
+
+    @Test
+    void aSecondChangeWithinABlockStartsFromTheFirst() throws IOException {
+        chain(3, 4, 1, 2, 3, 4, NEWCOMER);
+        String changed = WithStubNode.LEGACY_ADDRESS;
+        shell.node().answer("getregistration", REGISTRATION.formatted(key(NEWCOMER).toHex(), changed));
+
+        assertThat(join()).isEqualTo(2);
+        assertThat(shell.err()).contains("already registered", "takes effect after the next block");
+
+        assertThat(run(NEWCOMER, List.of("join", "--tier", "Free", "--name", "renamed", "--dry-run"))).isZero();
+        assertThat(shell.out()).contains("re-register renamed as Free, with rewards to " + changed);
+        assertThat(join("--reward", shell.address())).isZero();
+    }
+
+    @Test
+    void withAnOlderNodeASecondChangeWaitsForTheBlock() throws IOException {
+        chain(3, 4, 1, 2, 3, 4, NEWCOMER);
+        assertThat(join()).isZero();
+        shell.node().answer("getrawmempool", "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
+
+        assertThat(join("--reward", shell.address())).isEqualTo(2);
+
+        assertThat(shell.err()).contains("awaits its block");
+    }
+
+    @Test
+    void anInterruptNamesTheRequestThatContinues() throws IOException {
+        chain(3, 4, 1, 2, 3, 4, NEWCOMER);
+        shell.node().acceptAs("pending");
+
+        assertThat(join("--timeout", "0")).isEqualTo(4);
+
+        assertThat(shell.interruptNotice()).contains("register mine", shell.node().submitted().getFirst().txid().toHex());
     }
 
     /** The queried node is the first of the running ones. */

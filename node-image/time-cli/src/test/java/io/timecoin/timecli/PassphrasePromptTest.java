@@ -54,7 +54,7 @@ class PassphrasePromptTest {
         try (PseudoTerminal terminal = start(line.formatted(ADDRESSES))) {
             terminal.answer("Passphrase: ", PASSPHRASE + "\n");
 
-            assertThat(terminal.finish()).isEqualTo("Passphrase: \n");
+            assertThat(terminal.finish()).isEqualTo("Wallet wallet\nPassphrase: \n");
         }
         assertThat(folder.resolve("out")).hasContent(shell.address());
     }
@@ -153,7 +153,7 @@ class PassphrasePromptTest {
             terminal.answer("New passphrase: ", PASSPHRASE + "\n");
             terminal.answer("Repeat the passphrase: ", PASSPHRASE + "\n");
 
-            assertThat(terminal.finish()).contains("addresses found");
+            assertThat(terminal.finish()).contains("1 address found");
         }
     }
 
@@ -165,7 +165,7 @@ class PassphrasePromptTest {
             terminal.answer("Passphrase: ", PASSPHRASE + "\n");
             terminal.answer("Send it? [y/N] ", "n\n");
 
-            assertThat(terminal.finish()).contains("amount  12.50000000").endsWith("n\nexit 2\n");
+            assertThat(terminal.finish()).containsPattern("amount +12.50000000").endsWith("n\nexit 2\n");
         }
         assertThat(shell.node().submitted()).isEmpty();
     }

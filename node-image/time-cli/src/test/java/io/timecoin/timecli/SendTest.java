@@ -52,14 +52,21 @@ class SendTest {
 
         assertThat(shell.err().lines())
                 .containsExactly(
-                        "to      " + RECEIVER,
-                        "amount  12.50000000",
-                        "fee     0.01998001",
-                        "change  7.48001999",
-                        "left    107.48001999",
+                        "to                    " + RECEIVER,
+                        "amount                12.50000000",
+                        "fee                   0.01998001",
+                        "spendable afterwards  107.48001999",
                         "Send it? [y/N] time-cli: nothing was sent");
         assertThat(shell.out()).isEmpty();
+        assertThat(shell.interruptNotice()).isEqualTo("nothing was sent or changed");
         assertThat(shell.node().submitted()).isEmpty();
+    }
+
+    @Test
+    void aZeroHasAsManyPlacesAsTheAmountsBesideIt() {
+        shell.typing("", "send", RECEIVER, "all", "--dry-run");
+
+        assertThat(shell.out()).contains("spendable afterwards  0.00000000");
     }
 
     @Test
@@ -135,6 +142,7 @@ class SendTest {
         assertThat(shell.run("send", RECEIVER, "12.5")).isEqualTo(2);
         assertThat(shell.err()).contains("an equal payment is pending as " + txid);
         assertThat(shell.run("wallet", "resend", "--timeout", "0")).isEqualTo(4);
+        assertThat(shell.interruptNotice()).contains("may still become final as " + txid);
 
         shell.node().acceptAs("final");
         assertThat(shell.run("wallet", "resend")).isZero();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -12,13 +13,17 @@ import io.timecoin.stub.JsonRpcStub;
 import io.timecoin.stub.JsonRpcStub.Refusal;
 import io.timecoin.stub.StubServer;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Answers JSON-RPC over HTTP with prepared responses, and records the calls. Like a node behind some proxies, it has no WebSocket support.
@@ -43,7 +48,7 @@ final class StubNode implements AutoCloseable {
         server = new StubServer(this::serve);
         server.route("/status", exchange -> StubServer.respond(exchange, 200, status.get()));
         // Behave like a 1.0.0 node until a test prepares a response.
-        for (String method : List.of("getrules", "listtransfers", "getmasternode", "getrecovery")) {
+        for (String method : List.of("getrules", "listtransfers", "getmasternode", "getrecovery", "getaddresssummary", "getregistration")) {
             refuse(method, "{\"code\":-32601,\"message\":\"no such method\"}");
         }
         refuse("getfinalityproof", NOT_FOUND);
@@ -145,8 +150,34 @@ final class StubNode implements AutoCloseable {
         if (method.equals("listunspent")) {
             String asked = parameters.path(2).toString();
             ((ArrayNode) result).removeIf(coin -> !asked.contains(coin.path("address").asText()));
+            return page(result, parameters);
         }
         return result;
+    }
+
+    /** Applies the order, {@code limit} and {@code after} of {@code listunspent}. */
+    private static JsonNode page(JsonNode coins, JsonNode parameters) {
+        Optional<OutPoint> after = Optional.ofNullable(parameters.path(4).textValue()).map(OutPoint::parse);
+        return JSON.createArrayNode()
+                .addAll(
+                        coins.valueStream()
+                                .filter(coin -> after.isEmpty() || outpoint(coin).compareTo(after.get()) > 0)
+                                .sorted(Comparator.comparing(StubNode::outpoint))
+                                .limit(parameters.path(3).asInt(Integer.MAX_VALUE))
+                                .toList());
+    }
+
+    private static OutPoint outpoint(JsonNode coin) {
+        return new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
+    }
+
+    /** A result of {@code listunspent} with coins of 1 TIME. */
+    static String coins(String owner, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number ->
+                        "{\"txid\":\"%064x\",\"vout\":0,\"amount\":1,\"spendable\":true,\"address\":\"%s\"}"
+                                .formatted(number, owner))
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     @Override

@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +50,15 @@ class TimeCliTest extends WithStubNode {
 
         assertThat(out().lines()).containsExactly("TXID  RECEIVED", "aa    1.5", "b     -");
         assertThat(node.calls()).contains("getaddresshistory[\"" + LEGACY_ADDRESS + "\",2]");
+    }
+
+    @Test
+    void aHistoryFromAPrunedNodeSaysWhatIsMissingEvenIfItIsEmpty() {
+        node.answer("getblockchaininfo", "{\"pruned\":true,\"pruneheight\":40}");
+
+        assertThat(run("get-address-history", LEGACY_ADDRESS)).isZero();
+
+        assertThat(err()).contains("the history below block 40 is missing");
     }
 
     @Test
@@ -119,11 +126,7 @@ class TimeCliTest extends WithStubNode {
     void balanceCountsAllCoinsHoweverManyPagesTheyFill() {
         wallet("create", "--genesis", file("genesis.json"));
         String owner = out().strip();
-        node.answer("listunspent", coins(owner, 0, 10_000));
-        node.answer(
-                "listunspent[0,%d,[\"%s\"],10000,\"%064x:0\",true]"
-                        .formatted(Long.MAX_VALUE, owner, 9_999),
-                coins(owner, 10_000, 10_007));
+        node.answer("listunspent", StubNode.coins(owner, 11_007));
 
         assertThat(
                         run(
@@ -136,15 +139,7 @@ class TimeCliTest extends WithStubNode {
                 .as(err())
                 .isZero();
 
-        assertThat(out().lines().toList().getLast()).endsWith(" 10007");
-    }
-
-    private static String coins(String owner, int from, int to) {
-        return IntStream.range(from, to)
-                .mapToObj(number ->
-                        "{\"txid\":\"%064x\",\"vout\":0,\"amount\":1,\"spendable\":true,\"address\":\"%s\"}"
-                                .formatted(number, owner))
-                .collect(Collectors.joining(",", "[", "]"));
+        assertThat(out().lines().toList().getLast()).endsWith(" 11007");
     }
 
     @Test

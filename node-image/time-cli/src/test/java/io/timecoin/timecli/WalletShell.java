@@ -33,6 +33,7 @@ final class WalletShell implements AutoCloseable {
     private final ByteArrayOutputStream besides = new ByteArrayOutputStream();
     private PrintStream out = stream(results);
     private PrintStream err = stream(besides);
+    private String interruptNotice = "";
 
     WalletShell(Path folder) throws IOException {
         this(folder, WithStubNode.GENESIS);
@@ -80,21 +81,26 @@ final class WalletShell implements AutoCloseable {
 
     /** Runs a command non-interactively. */
     int run(String... arguments) {
-        return execute(Optional.empty(), withNode(arguments));
+        return execute(Optional.empty(), withWallet(withNode(arguments)));
     }
 
     /** Runs a command interactively, with this answer to its prompt. */
     int typing(String answer, String... arguments) {
-        return execute(Optional.of(answer), withNode(arguments));
+        return execute(Optional.of(answer), withWallet(withNode(arguments)));
     }
 
     /** Runs a command interactively, without node options. */
     int watching(String... arguments) {
-        return execute(Optional.of(""), List.of(arguments));
+        return execute(Optional.of(""), withWallet(List.of(arguments)));
     }
 
     /** Runs a command non-interactively, without node options. */
     int offline(String... arguments) {
+        return execute(Optional.empty(), withWallet(List.of(arguments)));
+    }
+
+    /** Runs a command non-interactively, without options for the wallet or the node. */
+    int alone(String... arguments) {
         return execute(Optional.empty(), List.of(arguments));
     }
 
@@ -105,7 +111,8 @@ final class WalletShell implements AutoCloseable {
         return all;
     }
 
-    private int execute(Optional<String> typed, List<String> arguments) {
+    /** @param typed the input, if the command runs at a terminal */
+    int execute(Optional<String> typed, List<String> arguments) {
         results.reset();
         besides.reset();
         CliContext context =
@@ -120,10 +127,21 @@ final class WalletShell implements AutoCloseable {
                                 typed.isPresent(),
                                 new ByteArrayInputStream(
                                         typed.orElse("").getBytes(StandardCharsets.UTF_8))));
+        int code = TimeCli.run(context, arguments.toArray(String[]::new));
+        interruptNotice = context.terminal().interruptNotice().orElse("");
+        return code;
+    }
+
+    /** What the last command would have said if it had been interrupted at its end. */
+    String interruptNotice() {
+        return interruptNotice;
+    }
+
+    private List<String> withWallet(List<String> arguments) {
         List<String> all = new ArrayList<>(arguments);
         all.addAll(List.of("-w", wallet().toString()));
         all.addAll(List.of("--passphrase-file", folder.resolve("passphrase").toString()));
-        return TimeCli.run(context, all.toArray(String[]::new));
+        return all;
     }
 
     String out() {

@@ -2,7 +2,9 @@ package io.timecoin.timecli.method;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.ApiMethod;
+import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
@@ -10,6 +12,7 @@ import io.timecoin.timecli.option.OutputOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -18,6 +21,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Calls one JSON-RPC method with the command-line arguments, and prints the result. */
 public final class MethodCommand implements Callable<Integer> {
+    /** The parameters of {@code listunspent} that come before its addresses. */
+    private static final int CONFIRMATION_LIMITS = 2;
+
     private final CliContext context;
     private final ApiMethod method;
     private final ArgumentReader reader;
@@ -69,8 +75,39 @@ public final class MethodCommand implements Callable<Integer> {
             }
         }
         try (RpcClient client = node.client(context)) {
+            effect().ifPresent(context.terminal()::onInterrupt);
             output.print(context.terminal(), client.callWith(method.name(), arguments));
+            remark(client, arguments.size()).ifPresent(context.terminal()::printErr);
         }
         return ExitCode.OK.number();
+    }
+
+    /** What an interrupt leaves open, for the methods that change something. */
+    private Optional<String> effect() {
+        return switch (method.name()) {
+            case "sendrawtransaction" ->
+                    Optional.of(
+                            "the node may have the transaction, which may then become final. Sending the same bytes again is safe, and prints its ID");
+            case "stop" -> Optional.of("the node may be stopping; time-cli uptime fails once it has stopped");
+            case "declarerecovery", "stagerecovery", "signrecovery", "completerecovery", "withdrawrecovery" ->
+                    Optional.of("the node may have taken this step; time-cli get-recovery shows its state");
+            default -> Optional.empty();
+        };
+    }
+
+    /** What a result does not show by itself: whose coins it is about, or that it is incomplete. */
+    private Optional<String> remark(RpcClient client, int arguments) throws RpcException, InterruptedException {
+        if (method.name().equals("getaddresshistory")) {
+            return client.callIfSupported(Calls.historyFrom())
+                    .filter(lowest -> lowest > 0)
+                    .map("warning: this node has pruned old blocks, so the history below block %d is missing; ask one that keeps all blocks"::formatted);
+        }
+        boolean isOfNode =
+                (method.name().equals("getbalance") && arguments == 0)
+                        || (method.name().equals("listunspent") && arguments <= CONFIRMATION_LIMITS);
+        return isOfNode && output.isForPerson(context.terminal())
+                ? Optional.of(
+                        "these are the coins of the node's own address; for those of your wallet, run time-cli wallet balance")
+                : Optional.empty();
     }
 }

@@ -21,7 +21,7 @@ public final class InputFile {
      */
     public static byte[] bytes(Path file) throws IOException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            throw CommandException.notFound(file + " cannot be read");
+            throw CommandException.notFound(file + " cannot be read: " + whyUnreadable(file));
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(MAX_SIZE + 1);
@@ -40,5 +40,12 @@ public final class InputFile {
     public static String text(Path file) throws IOException {
         byte[] content = bytes(file);
         return CommandException.validate(file + ": ", () -> TextDecoder.decode(content));
+    }
+
+    private static String whyUnreadable(Path file) {
+        if (Files.isDirectory(file)) {
+            return "it is a folder";
+        }
+        return Files.notExists(file) ? "there is no such file" : "permission denied";
     }
 }

@@ -1,7 +1,11 @@
 package io.timecoin.timecli.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.Amounts;
 import io.timecoin.cli.Table;
+import java.math.BigDecimal;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +29,24 @@ public final class JsonText {
             return list(value, maxWidth);
         }
         return List.of(value.asText());
+    }
+
+    /** Returns a copy in which an amount of zero has the same eight places as the amounts beside it, not one. */
+    public static JsonNode withAlignedZeros(JsonNode value) {
+        JsonNode copy = value.deepCopy();
+        alignZeros(copy);
+        return copy;
+    }
+
+    private static void alignZeros(JsonNode value) {
+        int places = Amounts.decimal(1).scale();
+        if (value instanceof ObjectNode object
+                && object.valueStream().anyMatch(one -> one.isBigDecimal() && one.decimalValue().scale() == places)) {
+            object.properties().stream()
+                    .filter(field -> field.getValue().isBigDecimal() && field.getValue().decimalValue().signum() == 0)
+                    .forEach(field -> field.setValue(DecimalNode.valueOf(BigDecimal.valueOf(0, places))));
+        }
+        value.forEach(JsonText::alignZeros);
     }
 
     private static List<String> object(JsonNode object, int maxWidth) {

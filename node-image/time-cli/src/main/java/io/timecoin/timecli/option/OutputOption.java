@@ -19,7 +19,7 @@ public final class OutputOption {
             case TEXT ->
                     JsonText.lines(
                                     terminal.interactive()
-                                            ? MasternodeEntries.readable(result)
+                                            ? JsonText.withAlignedZeros(MasternodeEntries.readable(result))
                                             : result,
                                     terminal.width())
                             .forEach(terminal::print);
@@ -29,5 +29,10 @@ public final class OutputOption {
 
     public boolean isText() {
         return format == Format.TEXT;
+    }
+
+    /** Whether the result goes to a person, so that its form is free. Scripts rely on what is piped. */
+    public boolean isForPerson(Terminal terminal) {
+        return isText() && terminal.interactive();
     }
 }

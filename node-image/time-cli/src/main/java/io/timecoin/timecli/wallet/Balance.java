@@ -11,6 +11,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
+import io.timecoin.wallet.Balances;
 import io.timecoin.wallet.Holdings;
 import java.util.List;
 import java.util.Locale;
@@ -37,27 +38,27 @@ final class Balance extends WalletSubcommand {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             boolean synced = online.sync().check();
             online.discoverUsedAddresses(0);
-            Holdings holdings = online.account().holdings();
-            ObjectNode result =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("balance", Amounts.decimal(holdings.total()));
+            Balances balances = online.account().balances();
+            Holdings holdings = balances.unspendable();
+            ObjectNode result = JsonNodeFactory.instance.objectNode();
+            if (output.isForPerson(context.terminal())) {
+                result.put("wallet", wallet.file(context).toString());
+            }
+            result.put("balance", Amounts.decimal(balances.total()));
             for (Holdings.State state : Holdings.State.values()) {
                 if (!output.isText()
                         || state == Holdings.State.SPENDABLE
                         || !holdings.coins(state).isEmpty()) {
-                    result.put(name(state), Amounts.decimal(holdings.sum(state)));
+                    result.put(name(state), Amounts.decimal(balances.sum(state)));
                 }
             }
-            result.put("coins", holdings.entries().size());
+            result.put("coins", balances.coins());
             List<Address> watched = online.wallet().book().watched();
             if (!watched.isEmpty()) {
                 result.put(
                         "watched",
                         Amounts.decimal(
-                                online.node().outputs(watched).stream()
-                                        .mapToLong(one -> one.coin().value())
-                                        .sum()));
+                                online.balances(watched, List.of()).total()));
             }
             ArrayNode causes = causes(holdings);
             if (!output.isText() || !causes.isEmpty()) {
@@ -80,7 +81,6 @@ final class Balance extends WalletSubcommand {
     private static ArrayNode causes(Holdings holdings) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         holdings.entries().stream()
-                .filter(entry -> entry.state() != Holdings.State.SPENDABLE)
                 .collect(
                         Collectors.groupingBy(
                                 Holdings.Entry::cause, TreeMap::new, Collectors.toList()))

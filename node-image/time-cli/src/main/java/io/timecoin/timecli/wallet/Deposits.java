@@ -1,8 +1,5 @@
 package io.timecoin.timecli.wallet;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
@@ -59,21 +56,25 @@ final class Deposits extends WalletSubcommand {
                                         "--after: ", () -> DepositCursor.parse(after)));
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(NodeSync.DEFAULT_TIMEOUT);
-            DepositFeed feed = new DepositFeed(online.node());
-            DepositFeed.Page page =
+            Set<Address> owners =
                     watched
-                            ? feed.ofAddresses(watchedAddresses(online), start)
-                            : feed.ofWallet(online.file(), online.scan(), gap.addresses(), start);
-            print(page);
-            for (Coin coin : page.collateral()) {
-                context.terminal()
-                        .printErr(
-                                "%s is left out: its %s TIME for %s are the collateral of a masternode, and not spendable"
-                                        .formatted(
-                                                coin.outpoint(),
-                                                Amounts.text(coin.value()),
-                                                coin.owner()));
-            }
+                            ? watchedAddresses(online)
+                            : DepositFeed.addressesOf(online.file(), online.scan(), gap.addresses());
+            DepositFeed.Reader printer =
+                    output.isText()
+                            ? (page, _) -> page.deposits().stream().map(Deposits::line).forEach(context.terminal()::print)
+                            : new DepositsJson(context.terminal());
+            new DepositFeed(online.node())
+                    .read(
+                            owners,
+                            start,
+                            (page, isLast) -> {
+                                printer.read(page, isLast);
+                                page.collateral().forEach(this::reportCollateral);
+                                if (!isLast) {
+                                    online.progress().accept("reading the deposits: at block " + page.cursor().height());
+                                }
+                            });
         }
         return ExitCode.OK.number();
     }
@@ -87,22 +88,11 @@ final class Deposits extends WalletSubcommand {
         return addresses;
     }
 
-    private void print(DepositFeed.Page page) {
-        if (output.isText()) {
-            page.deposits().stream().map(Deposits::line).forEach(context.terminal()::print);
-            return;
-        }
-        ObjectNode json =
-                JsonNodeFactory.instance.objectNode().put("cursor", page.cursor().toString());
-        ArrayNode list = json.putArray("deposits");
-        for (DepositFeed.Deposit deposit : page.deposits()) {
-            list.addObject()
-                    .put("cursor", deposit.cursor().toString())
-                    .put("outpoint", deposit.coin().outpoint().toString())
-                    .put("address", deposit.coin().owner().toString())
-                    .put("amount", Amounts.decimal(deposit.coin().value()));
-        }
-        output.print(context.terminal(), json);
+    private void reportCollateral(Coin coin) {
+        context.terminal()
+                .printErr(
+                        "%s is left out: its %s TIME for %s are the collateral of a masternode, and not spendable"
+                                .formatted(coin.outpoint(), Amounts.text(coin.value()), coin.owner()));
     }
 
     private static String line(DepositFeed.Deposit deposit) {

@@ -54,9 +54,10 @@ final class Forget extends WalletSubcommand {
                 throw CommandException.failed(
                         "the node does not have the coins of "
                                 + txid
-                                + ", so it may be paid, and a retry would pay twice. Settle it with time-cli wallet resend, on a node"
+                                + ", so it may be paid, and a retry would pay twice. Settle it with time-cli wallet resend --rpc-url URL, on a node"
                                 + " that keeps all blocks; --force forgets it anyway");
             }
+            beforeSaving("time-cli wallet pending lists the transaction if it was not");
             file.update(content -> content.withoutFailed(id));
         }
         return ExitCode.OK.number();

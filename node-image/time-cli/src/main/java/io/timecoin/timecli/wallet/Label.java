@@ -42,6 +42,7 @@ final class Label extends WalletSubcommand {
                     name.isBlank()
                             ? book.withoutLabel(named)
                             : CommandException.validate(() -> book.withLabel(named, name.strip()));
+            beforeSaving();
             file.update(content -> content.withBook(changed));
         }
         return ExitCode.OK.number();

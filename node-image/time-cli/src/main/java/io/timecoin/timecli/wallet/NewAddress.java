@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
@@ -60,6 +61,7 @@ final class NewAddress extends WalletSubcommand {
             if (!beyondGap && after > AddressScan.GAP + 1) {
                 requireWithinGap(file, after);
             }
+            beforeSaving("time-cli wallet addresses lists the newest addresses last");
             file.update(content -> content.withDerived(after))
                     .addresses(before, after)
                     .forEach(address -> context.terminal().print(address.toString()));
@@ -75,8 +77,8 @@ final class NewAddress extends WalletSubcommand {
     private void requireRoom(Wallet content) {
         if (count < 1 || count > Wallet.MAX_ADDRESSES - content.derived()) {
             throw CommandException.badInput(
-                    "cannot add %d addresses: a wallet has at most %d, and this one has %d"
-                            .formatted(count, Wallet.MAX_ADDRESSES, content.derived()));
+                    "cannot add %s: a wallet has at most %d, and this one has %d"
+                            .formatted(Plural.of(count, "address"), Wallet.MAX_ADDRESSES, content.derived()));
         }
     }
 

@@ -31,6 +31,7 @@ final class NewWallet implements AutoCloseable {
     /** Refuses what can be refused before the user types anything. */
     static void check(CliContext context, WalletOptions options)
             throws WalletException, IOException {
+        context.terminal().onInterrupt("no wallet was created");
         Path file = options.file(context);
         try {
             WalletFile.requireAbsent(file);
@@ -54,6 +55,9 @@ final class NewWallet implements AutoCloseable {
         // Before the file exists: if keys cannot be derived here, no wallet may remain whose phrase
         // was never shown.
         String address = wallet.addresses(0, 1).getFirst().toString();
+        context.terminal()
+                .onInterrupt(
+                        "the wallet " + file + " may have been created; if so, time-cli wallet words shows its recovery phrase");
         WalletFile.create(file, wallet, passphrase).close();
         context.terminal()
                 .printErr(

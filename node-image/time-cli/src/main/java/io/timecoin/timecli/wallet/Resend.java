@@ -6,6 +6,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.payment.SpendReport;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
+import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.SpendOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -39,6 +40,9 @@ final class Resend extends WalletSubcommand {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(Duration.ofSeconds(timeoutSeconds));
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
+            if (!online.wallet().pending().isEmpty()) {
+                online.reportOnInterrupt(online.wallet().pending().stream().map(PendingSpend::txid).toList());
+            }
             outcomes.putAll(
                     online.outbox()
                             .deliver(

@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.option.NodeOptions;
@@ -47,7 +48,7 @@ final class Restore extends WalletSubcommand {
             try (NewWallet restored = new NewWallet(context, wallet)) {
                 int used = scan(client, first, unused);
                 restored.store(network, first.withDerived(used));
-                context.terminal().printErr(used + " addresses found");
+                context.terminal().printErr(Plural.of(used, "address") + " found");
             }
         }
         return ExitCode.OK.number();
@@ -60,12 +61,7 @@ final class Restore extends WalletSubcommand {
 
         RpcWalletNode chain = new RpcWalletNode(client, progress);
         int used = new AddressScan(chain, progress).count(first, unused);
-        if (chain.isPruned()) {
-            context.terminal()
-                    .printErr(
-                            "warning: this node has pruned old blocks, so addresses that were emptied count as unused;"
-                                    + " run wallet rescan with a node that keeps all blocks before you hand out new ones");
-        }
+        Rescan.warnIfPruned(chain, context.terminal());
         return used;
     }
 

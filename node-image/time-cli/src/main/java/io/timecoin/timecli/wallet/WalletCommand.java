@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet;
 import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.wallet.history.History;
+import io.timecoin.timecli.wallet.payment.Merge;
 import picocli.CommandLine.Command;
 
 /** Groups the commands that manage the wallet. */
@@ -29,10 +30,12 @@ public final class WalletCommand {
                         new Watch(context),
                         new MnemonicDisplay(context),
                         new Balance(context),
+new Merge(context),
                         new History(context),
                         new Deposits(context),
                         new Pending(context),
                         new Resend(context),
-                        new Forget(context)));
+                        new Forget(context),
+new ForgetIds(context)));
     }
 }

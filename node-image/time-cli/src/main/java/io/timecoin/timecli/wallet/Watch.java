@@ -37,6 +37,7 @@ final class Watch extends WalletSubcommand {
             AddressBook book = file.wallet().book();
             AddressBook changed =
                     stop ? book.withoutWatched(watched) : withWatched(file.wallet(), watched);
+            beforeSaving();
             file.update(content -> content.withBook(changed));
         }
         return ExitCode.OK.number();

@@ -1,23 +1,16 @@
 package io.timecoin.timecli.wallet.history;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Table;
-import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.TimeRange;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
-import io.timecoin.wallet.AddressBook;
-import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Wallet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -38,7 +31,7 @@ public final class History extends WalletSubcommand {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "text, json, or csv for a spreadsheet.")
-    private HistoryFormat form = HistoryFormat.TEXT;
+    private HistoryPrinter.Form form = HistoryPrinter.Form.TEXT;
 
     @Option(
             names = "--limit",
@@ -67,19 +60,13 @@ public final class History extends WalletSubcommand {
             description = "List the watch-only addresses instead of the wallet's own.")
     private boolean watched;
 
-    private enum HistoryFormat {
-        TEXT,
-        JSON,
-        CSV
-    }
-
     public History(CliContext context) {
         super(context);
     }
 
     @Override
     public Integer call() throws Exception {
-        int rows = limit.orElse(form == HistoryFormat.CSV ? Integer.MAX_VALUE : DEFAULT_ROWS);
+        int rows = limit.orElse(form == HistoryPrinter.Form.CSV ? Integer.MAX_VALUE : DEFAULT_ROWS);
         if (rows < 1) {
             throw CommandException.badInput("--limit must be 1 or more");
         }
@@ -92,63 +79,22 @@ public final class History extends WalletSubcommand {
                     watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();
             List<PendingSpend> signed = watched ? List.of() : content.pending();
             HistoryReader movements =
-                    new HistoryReader(
-                            online,
-                            own,
-                            Holdings.of(
-                                    online.node().outputs(own), signed, context.clock().instant()));
-            // One extra row shows whether the limit has cut anything off.
-            List<HistoryRow> found =
-                    movements.newest(signed, period, Math.clamp(rows + 1L, 1, Integer.MAX_VALUE));
-            print(found.subList(0, Math.min(rows, found.size())), content.book());
-            if (found.size() > rows && limit.isEmpty()) {
+                    new HistoryReader(online, own, online.balances(own, signed).unspendable());
+            HistoryPrinter printer = new HistoryPrinter(context.terminal(), form, content.book());
+            boolean isCut = movements.read(signed, period, rows, printer::print);
+            printer.finish();
+            if (isCut && limit.isEmpty()) {
                 context.terminal()
-                        .printErr(
-                                "these are the newest "
-                                        + rows
-                                        + " rows; --limit shows more, and -o csv all");
+                        .printErr("these are the newest " + rows + " rows; --limit shows more, and -o csv all");
             }
-            if (found.size() <= rows && movements.completeFrom() > 0) {
+            if (movements.missingBelow() > 0) {
                 context.terminal()
                         .printErr(
                                 "this node has pruned the blocks below "
-                                        + movements.completeFrom()
+                                        + movements.missingBelow()
                                         + ", so older rows may be missing or lack amounts; ask one that keeps all blocks");
             }
         }
         return ExitCode.OK.number();
-    }
-
-    private void print(List<HistoryRow> movements, AddressBook book) {
-        Terminal terminal = context.terminal();
-        List<List<String>> rows = movements.stream().map(movement -> movement.cells(book)).toList();
-        switch (form) {
-            case TEXT -> table(rows, terminal.width()).forEach(terminal::print);
-            case JSON -> {
-                ArrayNode list = JsonNodeFactory.instance.arrayNode();
-                movements.forEach(movement -> list.add(movement.toJson(book)));
-                terminal.print(list.toPrettyString());
-            }
-            case CSV -> {
-                terminal.print(Csv.line(HistoryRow.COLUMNS));
-                rows.forEach(row -> terminal.print(Csv.line(row)));
-            }
-        }
-    }
-
-    private static List<String> table(List<List<String>> rows, int width) {
-        return rows.isEmpty()
-                ? List.of("none")
-                : new Table(
-                                HistoryRow.COLUMNS.stream()
-                                        .map(name -> name.toUpperCase(Locale.ROOT))
-                                        .toList(),
-                                rows.stream()
-                                        .map(row ->
-                                                row.stream()
-                                                        .map(cell -> cell.isEmpty() ? "-" : cell)
-                                                        .toList())
-                                        .toList())
-                        .lines(width);
     }
 }

@@ -8,6 +8,7 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.WalletCalls;
 import io.timecoin.api.WalletQueries;
+import io.timecoin.cli.Plural;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
@@ -49,14 +50,15 @@ final class HistoryReader {
     private final Map<Hash, Optional<KnownTransaction>> asked = new HashMap<>();
     private final Map<Hash, String> notes = new HashMap<>();
     private final Set<Hash> frozen = new LinkedHashSet<>();
+    private long missingBelow;
 
-    /** Creates a reader for one query; {@code holdings} are the coins of these addresses. */
+    /** Creates a reader for one query; {@code holdings} are the coins of these addresses that are not spendable. */
     HistoryReader(OnlineWallet online, Set<Address> own, Holdings holdings) {
         this.node = online.client();
         this.network = online.wallet().network();
         this.own = own;
         this.progress = online.progress();
-        this.transfers = new TransferReader(node, own, progress);
+        this.transfers = new TransferReader(node, own);
         Map<Hash, Long> sums = new HashMap<>();
         for (Holdings.Entry entry : holdings.entries()) {
             if (entry.state() == Holdings.State.LOCKED || entry.state() == Holdings.State.FROZEN) {
@@ -75,11 +77,98 @@ final class HistoryReader {
     }
 
     /**
-     * Returns a period's transactions, newest first: unconfirmed ones, then by descending height.
+     * Passes on a period's transactions, newest first: unconfirmed ones, then by descending height.
      *
      * @param signed the wallet's pending transactions, which the node may not have
+     * @return whether the limit has cut any off
      */
-    List<HistoryRow> newest(List<PendingSpend> signed, TimeRange period, int limit)
+    boolean read(List<PendingSpend> signed, TimeRange period, int limit, Consumer<HistoryRow> out)
+            throws RpcException, InterruptedException {
+        Map<Hash, HistoryRow> unconfirmed = unconfirmed(signed);
+        Rows rows = new Rows(period, limit, out);
+        // One extra row shows whether the limit has cut anything off.
+        int wanted = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
+        int pageSize =
+                period.to().isPresent() ? WalletCalls.MAX_TRANSFERS : Math.min(wanted, WalletCalls.MAX_TRANSFERS);
+        WalletCalls.TransferPage page;
+        try {
+            // One starting point for all addresses, or a new block would be seen by some only.
+            page = transfers.before(new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
+        } catch (RpcException e) {
+            if (!WalletCalls.isUnsupported(e)) {
+                throw e;
+            }
+            List<HistoryRow> confirmed = oneByOne(period, wanted);
+            confirmed.forEach(row -> unconfirmed.remove(row.txid()));
+            Stream.concat(unconfirmed.values().stream(), confirmed.stream()).forEach(rows::add);
+            return rows.isCut;
+        }
+        page.transfers().forEach(transfer -> unconfirmed.remove(transfer.txid()));
+        unconfirmed.values().forEach(rows::add);
+        while (add(page, unconfirmed.keySet(), rows)) {
+            progress.accept("reading the history: " + Plural.of(rows.count, "transaction") + " so far");
+            page = transfers.before(page.cursor().orElseThrow(), pageSize);
+        }
+        return rows.isCut;
+    }
+
+    /** Counts the rows of a period, and passes them on up to a limit. */
+    private static final class Rows {
+        private final TimeRange period;
+        private final int limit;
+        private final Consumer<HistoryRow> out;
+        private int count;
+        private boolean isCut;
+
+        Rows(TimeRange period, int limit, Consumer<HistoryRow> out) {
+            this.period = period;
+            this.limit = limit;
+            this.out = out;
+        }
+
+        void add(HistoryRow row) {
+            if (period.contains(row.time())) {
+                isCut = count == limit;
+                if (!isCut) {
+                    count++;
+                    out.accept(row);
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns whether the next page is needed.
+     *
+     * @param shown transactions that have a row already
+     */
+    private boolean add(WalletCalls.TransferPage page, Set<Hash> shown, Rows rows) {
+        for (WalletCalls.Transfer transfer : page.transfers()) {
+            if (rows.isCut) {
+                return false;
+            }
+            if (transfer.cursor().height() < page.completeFrom()) {
+                missingBelow = page.completeFrom();
+            }
+            if (rows.period.startsAfter(transfer.time())) {
+                return false;
+            }
+            if (!shown.contains(transfer.txid())) {
+                rows.add(toRow(transfer));
+            }
+        }
+        if (!page.more() && !rows.isCut) {
+            missingBelow = page.completeFrom();
+        }
+        return page.more() && !rows.isCut;
+    }
+
+    /** The height below which the node lacks blocks that the rows should have covered; 0 if none are missing. */
+    long missingBelow() {
+        return missingBelow;
+    }
+
+    private Map<Hash, HistoryRow> unconfirmed(List<PendingSpend> signed)
             throws RpcException, InterruptedException {
         Map<Hash, HistoryRow> found = new LinkedHashMap<>();
         for (PendingSpend spend : signed.reversed()) {
@@ -102,31 +191,7 @@ final class HistoryReader {
             }
         }
         frozen.forEach(txid -> found.putIfAbsent(txid, unknown(txid, "pending")));
-        for (HistoryRow movement : inBlocks(period, limit)) {
-            found.remove(movement.txid());
-            found.put(movement.txid(), movement);
-        }
-        return found.values().stream()
-                .filter(movement -> period.contains(movement.time()))
-                .limit(limit)
-                .toList();
-    }
-
-    /** Transactions below this height may be missing on the node. */
-    long completeFrom() {
-        return transfers.completeFrom();
-    }
-
-    private List<HistoryRow> inBlocks(TimeRange period, int limit)
-            throws RpcException, InterruptedException {
-        try {
-            return transfers.newest(period, limit).stream().map(this::toRow).toList();
-        } catch (RpcException e) {
-            if (!WalletCalls.isUnsupported(e)) {
-                throw e;
-            }
-            return oneByOne(period, limit);
-        }
+        return found;
     }
 
     /** Fallback for a node of release 1.0.0, which needs one call per address and per transaction. */
@@ -157,7 +222,7 @@ final class HistoryReader {
             if (period.contains(movement.time())) {
                 movements.add(movement);
             }
-            progress.accept("reading the history: " + movements.size() + " transactions so far");
+            progress.accept("reading the history: " + Plural.of(movements.size(), "transaction") + " so far");
         }
         return movements;
     }

@@ -30,9 +30,6 @@ import picocli.CommandLine.Option;
                         + " registered key it changes the tier, name or reward address.")
 final class Join extends MembershipRequest {
 
-    /** The newest transactions that are searched for registrations; each costs a call. */
-    private static final int MEMPOOL_SCAN = 1_000;
-
     @Option(
             names = "--key",
             required = true,
@@ -80,26 +77,20 @@ final class Join extends MembershipRequest {
                             + tier.wireName()
                             + "; nothing was sent");
         }
-        Optional<Member> present = registered(online, masternode.publicKey());
+        Standing standing = Standing.of(online, holdings, masternode.publicKey());
+        Optional<Member> present = standing.masternode();
         Member member = member(online.wallet(), masternode, present);
         if (present.equals(Optional.of(member))) {
             throw CommandException.badInput(
                     name
-                            + " is already registered with this tier and reward address; nothing was sent");
+                            + " is already registered with this tier and reward address" + standing.remark() + "; nothing was sent");
         }
         if (present.isEmpty()) {
             QuorumCheck quorum = quorum(online);
             quorum.join(
                     member, quorum.addsAbsentVoter(member) ? queued(online, holdings) : List.of());
         }
-        Optional<Coin> deposit =
-                holdings.entries().stream()
-                        .filter(entry ->
-                                entry.masternode()
-                                        .map(Member::publicKey)
-                                        .equals(Optional.of(member.publicKey())))
-                        .map(Holdings.Entry::coin)
-                        .findFirst();
+        Optional<Coin> deposit = standing.deposit();
         Hash chain = online.wallet().chainId();
         String summary =
                 "%s %s as %s, with rewards to %s"
@@ -134,12 +125,10 @@ final class Join extends MembershipRequest {
             throws RpcException, InterruptedException {
         List<Member> queued = new ArrayList<>();
         holdings.entries().forEach(entry -> entry.masternode().ifPresent(queued::add));
-        List<Hash> newestFirst = online.client().call(Calls.mempool()).reversed();
-        for (Hash txid : newestFirst.subList(0, Math.min(newestFirst.size(), MEMPOOL_SCAN))) {
-            online.client().find(Calls.transaction(txid)).stream()
-                    .flatMap(known -> records(known.transaction(), online.wallet()))
-                    .filter(MembershipRecord.Join.class::isInstance)
-                    .forEach(join -> queued.add(((MembershipRecord.Join) join).member()));
+        for (MembershipRecord record : Standing.inMempool(online)) {
+            if (record instanceof MembershipRecord.Join join) {
+                queued.add(join.member());
+            }
         }
         return queued;
     }

@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet.masternode;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
@@ -49,16 +50,17 @@ final class Leave extends MembershipRequest {
             return send((online, holdings) -> byCollateral(online, holdings, name.orElseThrow()));
         }
         Signer masternode = readKey(key.orElseThrow());
-        return send((online, _) -> byKey(online, masternode));
+        return send((online, holdings) -> byKey(online, holdings, masternode));
     }
 
-    private Change byKey(OnlineWallet online, Signer key)
+    private Change byKey(OnlineWallet online, Holdings holdings, Signer key)
             throws RpcException, InterruptedException {
+        Standing standing = Standing.of(online, holdings, key.publicKey());
         Member member =
-                registered(online, key.publicKey())
+                standing.masternode()
                         .orElseThrow(() ->
                                 CommandException.badInput(
-                                        "no masternode is registered with this key; nothing was sent"));
+                                        "no masternode is registered with this key, or it has asked to leave already" + standing.remark() + "; nothing was sent"));
         quorum(online).leave(member);
         return new Change(
                 "deregister " + member.name(),
@@ -76,14 +78,12 @@ final class Leave extends MembershipRequest {
             throw CommandException.failed(
                     "this node does not list collateral; ask a node of release 1.1.0 or later");
         }
-        List<Holdings.Entry> matching =
+        List<PublicKey> matching =
                 holdings.entries().stream()
-                        .filter(entry ->
-                                entry.masternode()
-                                        .filter(one ->
-                                                one.name().equals(name)
-                                                        || one.publicKey().toHex().equals(name))
-                                        .isPresent())
+                        .flatMap(entry -> entry.masternode().stream())
+                        .filter(one -> one.name().equals(name) || one.publicKey().toHex().equals(name))
+                        .map(Member::publicKey)
+                        .distinct()
                         .toList();
         if (matching.size() != 1) {
             List<String> owned =
@@ -98,8 +98,14 @@ final class Leave extends MembershipRequest {
                                     name,
                                     owned.isEmpty() ? "none" : String.join(", ", owned)));
         }
-        quorum(online).leave(matching.getFirst().masternode().orElseThrow());
-        return new Change(
-                "deregister " + name, Optional.of(matching.getFirst().coin()), 0, _ -> List.of());
+        // The wallet may also hold the collateral of an earlier registration, which no longer counts.
+        Standing standing = Standing.of(online, holdings, matching.getFirst());
+        if (standing.masternode().isEmpty() || standing.deposit().isEmpty()) {
+            throw CommandException.badInput(
+                    "%s has asked to leave already, or is registered with other collateral now%s; nothing was sent"
+                            .formatted(name, standing.remark()));
+        }
+        quorum(online).leave(standing.masternode().get());
+        return new Change("deregister " + name, standing.deposit(), 0, _ -> List.of());
     }
 }

@@ -3,23 +3,16 @@ package io.timecoin.timecli.wallet.masternode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
-import io.timecoin.api.Calls;
 import io.timecoin.api.RpcException;
-import io.timecoin.api.WalletCalls;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PrivateKeyText;
-import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
-import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.timecli.finality.MemberSetVerifier;
 import io.timecoin.timecli.option.InputFile;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
@@ -30,10 +23,8 @@ import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.Holdings;
-import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.SpendOutcome;
-import io.timecoin.wallet.Wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -73,7 +63,8 @@ abstract class MembershipRequest extends WalletSubcommand {
 
     /** Decides on the change, or throws a {@link CommandException} before anything is paid. */
     interface Decision {
-        Change decide(OnlineWallet online, Holdings holdings)
+        /** @param held the wallet's coins that are not spendable, among them its collateral */
+        Change decide(OnlineWallet online, Holdings held)
                 throws RpcException, InterruptedException;
     }
 
@@ -89,18 +80,15 @@ abstract class MembershipRequest extends WalletSubcommand {
                 online.settle();
             }
             Account account = online.account();
-            Holdings holdings = account.holdings();
-            Change change = decision.decide(online, holdings);
+            Change change = decision.decide(online, account.balances().unspendable());
             // An imported key may be the one on the masternode's host, so it never owns collateral.
             List<Address> derived = account.addresses().subList(0, online.wallet().derived());
             Set<Address> safe = Set.copyOf(derived);
             Registration.Funding funding =
-                    Registration.fund(
-                            holdings.coins(Holdings.State.SPENDABLE),
+                    account.fund(
                             change.deposit(),
                             change.locked(),
-                            payer -> safe.contains(payer) ? payer : derived.getFirst(),
-                            online.node().rules());
+                            payer -> safe.contains(payer) ? payer : derived.getFirst());
             ObjectNode amounts =
                     JsonNodeFactory.instance
                             .objectNode()
@@ -117,6 +105,11 @@ abstract class MembershipRequest extends WalletSubcommand {
                     wallet)) {
                 return ExitCode.OK.number();
             }
+            account.beforeSending(txids ->
+                    context.terminal()
+                            .onInterrupt(
+                                    "this does not cancel the request to %s, which may still become final as %s. time-cli wallet resend completes it, and time-cli masternode-list shows the result after the next block"
+                                            .formatted(change.summary(), txids.getFirst())));
             Instant start = context.clock().instant();
             Map<Hash, SpendOutcome> outcome =
                     account.send(
@@ -140,41 +133,10 @@ abstract class MembershipRequest extends WalletSubcommand {
         return new QuorumCheck(online.client().status(), force, context.terminal()::printErr);
     }
 
-    /** The registrations and deregistrations in a transaction. */
-    static Stream<MembershipRecord> records(Transaction transaction, Wallet wallet) {
-        return transaction.outputs().stream()
-                .flatMap(output ->
-                        MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
-    }
-
     /** Reads the masternode's private key from a file. */
     static Signer readKey(Path file) throws IOException {
         String text = InputFile.text(file);
         return CommandException.validate(
                 file + ": ", () -> new Ed25519().signer(PrivateKeyText.parse(text)));
-    }
-
-    /** Returns a key's registration. Fails while this wallet has a pending record for that key. */
-    static Optional<Member> registered(OnlineWallet online, PublicKey key)
-            throws RpcException, InterruptedException {
-        for (PendingSpend spend : online.wallet().pending()) {
-            if (records(spend.transaction(), online.wallet())
-                    .anyMatch(record -> record.key().equals(key))) {
-                throw CommandException.badInput(
-                        "the transaction "
-                                + spend.txid()
-                                + " for this masternode is pending; nothing more was sent. time-cli wallet resend completes it");
-            }
-        }
-        try {
-            return online.client().find(WalletCalls.masternode(key));
-        } catch (RpcException e) {
-            if (!WalletCalls.isUnsupported(e)) {
-                throw e;
-            }
-            // A node of release 1.0.0 lacks this method, so derive the result from its blocks.
-            Genesis genesis = online.client().call(Calls.genesis());
-            return MemberSetVerifier.trusting(genesis, online.client()).registered(key);
-        }
     }
 }

@@ -84,7 +84,7 @@ record QuorumCheck(NodeStatus node, boolean isForced, Consumer<String> warnings)
         }
         if (isLive(id(leaver))) {
             warnings.accept(
-                    "keep %s running until masternode-list drops it and a later payment is final: it has to hand over its locks"
+                    "keep %s running until time-cli masternode-list drops it and a later payment is final: it has to hand over its locks"
                             .formatted(name));
         }
     }

@@ -16,6 +16,7 @@ import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Holdings;
+import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Order;
 import io.timecoin.wallet.PaymentPlan;
 import io.timecoin.wallet.Recipient;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,23 +86,26 @@ public final class Send extends WalletSubcommand {
             online.sync().await(spending.timeout());
             Account account = online.account();
             boolean repeated = id.flatMap(online.wallet()::order).isPresent();
+            id.flatMap(online.wallet()::order).map(Order::txids).ifPresent(online::reportOnInterrupt);
             List<Hash> equal = repeated ? List.of() : account.pendingLike(request);
             Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
             checkForDuplicate(equal, decided);
-            Account.Quote quote = account.quote(request);
+            Account.Prepared payment = account.prepare(request);
             // A repeated request that leaves nothing to sign costs nothing, so skip the prompt.
-            boolean signs = !quote.plan().drafts().isEmpty();
+            boolean signs = !payment.plan().drafts().isEmpty();
             if ((signs || spending.isDryRun())
                     && !spending.approve(
-                            cost(quote, online.wallet().book()),
-                            quote.plan().fee(),
+                            cost(payment, account, online.wallet().book()),
+                            payment.plan().fee(),
                             context.terminal(),
                             output,
                             wallet)) {
                 return ExitCode.OK.number();
             }
+            String remark =
+                    signs ? unsentRemark(payment, account) : "; signed by an earlier command with this id";
             Instant start = context.clock().instant();
-            Account.Receipt receipt = account.send(quote, spending.timeout());
+            Account.Receipt receipt = account.send(payment, spending.timeout());
             ObjectNode details =
                     JsonNodeFactory.instance
                             .objectNode()
@@ -114,9 +119,7 @@ public final class Send extends WalletSubcommand {
                             online,
                             output,
                             details,
-                            signs
-                                    ? unsentRemark(quote)
-                                    : "; signed by an earlier command with this id");
+remark);
         }
     }
 
@@ -191,9 +194,10 @@ public final class Send extends WalletSubcommand {
         context.terminal().printErr(found);
     }
 
-    private static ObjectNode cost(Account.Quote quote, AddressBook book) {
+    private ObjectNode cost(Account.Prepared payment, Account account, AddressBook book)
+            throws NodeException, InterruptedException {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        List<Recipient> recipients = quote.order().recipients();
+        List<Recipient> recipients = payment.order().recipients();
         if (recipients.size() == 1) {
             name(recipients.getFirst(), book, json);
         } else {
@@ -201,11 +205,20 @@ public final class Send extends WalletSubcommand {
             recipients.forEach(one ->
                     name(one, book, list.addObject()).put("amount", Amounts.decimal(one.amount())));
         }
-        PaymentPlan plan = quote.plan();
+        PaymentPlan plan = payment.plan();
         json.put("amount", Amounts.decimal(plan.amount()))
-                .put("fee", Amounts.decimal(plan.fee()))
-                .put("change", Amounts.decimal(plan.change()))
-                .put("left", Amounts.decimal(quote.left()));
+                .put("fee", Amounts.decimal(plan.fee()));
+        // A large wallet is counted only for a dry run, so that its payments are as quick as any.
+        OptionalLong spendable =
+                payment.spendable().isEmpty() && spending.isDryRun()
+                        ? OptionalLong.of(account.balances().sum(Holdings.State.SPENDABLE))
+                        : payment.spendable();
+        boolean isForScript = spending.isDryRun() && !output.isForPerson(context.terminal());
+        if (isForScript) {
+            json.put("change", Amounts.decimal(plan.change()));
+        }
+        spendable.ifPresent(before ->
+                json.put(isForScript ? "left" : "spendable afterwards", Amounts.decimal(before - payment.cost())));
         return plan.drafts().size() == 1 ? json : json.put("transactions", plan.drafts().size());
     }
 
@@ -215,9 +228,10 @@ public final class Send extends WalletSubcommand {
         return json;
     }
 
-    private static String unsentRemark(Account.Quote quote) {
-        long held = quote.holdings().total() - quote.holdings().sum(Holdings.State.SPENDABLE);
-        return quote.order().sweep() && held > 0
+    private static String unsentRemark(Account.Prepared payment, Account account)
+            throws NodeException, InterruptedException {
+        long held = payment.order().sweep() ? account.balances().unspendable().total() : 0;
+        return held > 0
                 ? "; "
                         + Amounts.text(held)
                         + " TIME are pending, locked or frozen and were not sent: see time-cli wallet balance"

@@ -15,12 +15,14 @@ import picocli.CommandLine.Option;
 
 /** Defines the options that all spending commands share: timeout, fee limit, dry run and confirmation. */
 public final class SpendOptions {
+    private static final int DEFAULT_TIMEOUT_SECONDS = 30;
+
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description =
-                    "Longest wait for each transaction to become final. Default: ${DEFAULT-VALUE}.")
-    private int timeoutSeconds = 30;
+                    "Longest wait for each transaction to become final. Default: " + DEFAULT_TIMEOUT_SECONDS + ", and for wallet merge two block intervals more.")
+    private Optional<Integer> timeoutSeconds = Optional.empty();
 
     @Option(
             names = "--max-fee",
@@ -40,7 +42,30 @@ public final class SpendOptions {
     private boolean yes;
 
     public Duration timeout() {
-        return Duration.ofSeconds(timeoutSeconds);
+        return timeoutWith(Duration.ZERO);
+    }
+
+    /** Returns the given timeout, or else the default plus this much. */
+    Duration timeoutWith(Duration extra) {
+        return timeoutSeconds.map(Duration::ofSeconds).orElse(extra.plusSeconds(DEFAULT_TIMEOUT_SECONDS));
+    }
+
+    boolean limitsFee() {
+        return maxFee.isPresent();
+    }
+
+    /** Whether {@code --max-fee} allows a fee, in units of 10^-8 TIME. */
+    boolean allows(long fee) {
+        return fee <= mostFee();
+    }
+
+    private long mostFee() {
+        return maxFee.map(InputParser::amount).orElse(Long.MAX_VALUE);
+    }
+
+    /** Whether {@link #approve} shows the cost, as a dry run or as a question. */
+    boolean showsCost(Terminal terminal, OutputOption output, WalletOptions wallet) throws IOException {
+        return dryRun || (!yes && output.isText() && (terminal.interactive() || wallet.isPassphraseTyped()));
     }
 
     public boolean isDryRun() {
@@ -57,19 +82,18 @@ public final class SpendOptions {
     public boolean approve(
             ObjectNode cost, long fee, Terminal terminal, OutputOption output, WalletOptions wallet)
             throws IOException {
-        long most = maxFee.map(InputParser::amount).orElse(Long.MAX_VALUE);
-        if (fee > most) {
+        if (!allows(fee)) {
             throw CommandException.badInput(
                     "the fee would be %s TIME, and --max-fee allows %s; nothing was sent"
-                            .formatted(Amounts.text(fee), Amounts.text(most)));
+                            .formatted(Amounts.text(fee), Amounts.text(mostFee())));
         }
         if (dryRun) {
             output.print(terminal, cost);
             return false;
         }
-        if (!yes && output.isText() && (terminal.interactive() || wallet.isPassphraseTyped())) {
+        if (showsCost(terminal, output, wallet)) {
             // The cost is part of the question, because standard error may be redirected too.
-            if (!terminal.confirm(String.join("\n", JsonText.lines(cost)) + "\nSend it?")) {
+            if (!terminal.confirm(String.join("\n", JsonText.lines(JsonText.withAlignedZeros(cost))) + "\nSend it?")) {
                 throw CommandException.badInput("nothing was sent");
             }
         }

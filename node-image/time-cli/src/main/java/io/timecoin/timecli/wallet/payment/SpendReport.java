@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reports the outcome of a command's transactions. It never fails, because coins may already have moved.
@@ -49,6 +50,9 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
             throws InterruptedException {
         Terminal terminal = wallet.context().terminal();
         ExitCode code = exitCode(outcomes.values());
+        if (code == ExitCode.OK) {
+            terminal.onInterrupt("the payment is final, so do not pay again. Its transactions: " + outcomes.keySet().stream().map(Hash::toHex).collect(Collectors.joining(", ")));
+        }
         List<Hash> alive =
                 outcomes.keySet().stream()
                         .filter(txid -> !(outcomes.get(txid) instanceof SpendOutcome.Failed))

@@ -4,22 +4,29 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.AddressScan;
+import io.timecoin.wallet.Balances;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Outbox;
 import io.timecoin.wallet.Pace;
+import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Pairs an open wallet with a node of its network for the duration of one command. */
 public record OnlineWallet(
@@ -76,7 +83,7 @@ public record OnlineWallet(
     private static void requireSameChain(Wallet wallet, Genesis genesis) {
         if (!wallet.chainId().equals(genesis.hash())) {
             throw CommandException.badInput(
-                    "this wallet belongs to the chain %s, and the node to %s with the chain %s; choose another node (--rpc-url) or wallet (-w). If its network was deleted, so were its coins: move the wallet's file away, and run wallet create"
+                    "this wallet belongs to the chain %s, and the node to %s with the chain %s; choose another node (--rpc-url) or wallet (-w). If its network was deleted, so were its coins: move the wallet's file away, and run time-cli wallet create"
                             .formatted(wallet.chainId(), genesis.network(), genesis.hash()));
         }
     }
@@ -106,15 +113,31 @@ public record OnlineWallet(
             file.update(content -> content.withDerived(count));
             context.terminal()
                     .printErr(
-                            "added %d addresses that another copy of this wallet has handed out"
-                                    .formatted(count - before));
+                            "added %s that another copy of this wallet has handed out"
+                                    .formatted(Plural.of(count - before, "address")));
         }
     }
 
-    /** Derives every key, so a command calls this once. */
+    /** Derives every key, so a command calls this once. Once it signs, an interrupt reports the transactions. */
     public Account account() {
-        return new Account(
-                file, node, Pace.of(context.clock()), progress, context.terminal()::printErr);
+        Account account =
+                new Account(file, node, Pace.of(context.clock()), progress, context.terminal()::printErr);
+        account.beforeSending(this::reportOnInterrupt);
+        return account;
+    }
+
+    /** Makes an interrupt say that these transactions are not cancelled. */
+    public void reportOnInterrupt(List<Hash> txids) {
+        context.terminal()
+                .onInterrupt(
+                        "this does not cancel the payment, which may still become final as %s. Do not pay again: time-cli wallet resend completes it, and time-cli wallet history shows its state"
+                                .formatted(txids.stream().map(Hash::toHex).collect(Collectors.joining(", "))));
+    }
+
+    /** Returns what some addresses hold, without the keys that {@link #account} needs. */
+    public Balances balances(Collection<Address> owners, List<PendingSpend> signed)
+            throws NodeException, InterruptedException {
+        return Balances.of(node, owners, signed, context.clock().instant(), progress);
     }
 
     public Outbox outbox() {

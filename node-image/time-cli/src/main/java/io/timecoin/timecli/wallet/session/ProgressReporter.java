@@ -6,13 +6,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
-/** Reports what a command is doing, every few seconds. A quick command reports nothing. */
+/** Reports what a command is doing, every few seconds if that has changed. A quick command reports nothing. */
 public final class ProgressReporter implements Consumer<String> {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final Consumer<String> out;
     private final InstantSource clock;
     private Instant next;
+    private String last = "";
 
     public ProgressReporter(CliContext context) {
         this(context.terminal()::printErr, context.clock());
@@ -27,7 +28,8 @@ public final class ProgressReporter implements Consumer<String> {
     @Override
     public void accept(String line) {
         Instant now = clock.instant();
-        if (!now.isBefore(next)) {
+        if (!now.isBefore(next) && !line.equals(last)) {
+            last = line;
             out.accept(line);
             next = now.plus(INTERVAL);
         }

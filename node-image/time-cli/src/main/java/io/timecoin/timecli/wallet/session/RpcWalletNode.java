@@ -31,6 +31,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     private final RpcClient client;
     private final Consumer<String> progress;
     private boolean listsHeldCoins = true;
+    private boolean hasSummaries = true;
 
     private interface RpcQuery<T> {
         T run() throws RpcException, InterruptedException;
@@ -63,7 +64,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                             if (!outputs.isEmpty()) {
                                 progress.accept("listing coins: " + outputs.size() + " so far");
                             }
-                            return page(batch, last.map(output -> output.coin().outpoint()));
+                            return page(batch, last.map(output -> output.coin().outpoint()), Calls.UNSPENT_PAGE);
                         },
                         outputs::add);
             }
@@ -71,15 +72,58 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
         });
     }
 
-    private List<Output> page(List<Address> owners, Optional<OutPoint> after)
+    @Override
+    public OutputPage outputsAfter(Collection<Address> owners, Optional<OutPoint> after, int limit)
+            throws NodeException, InterruptedException {
+        Optional<List<Output>> page = query(() -> withHeld(owners, after, limit));
+        // A node of release 1.0.0 cannot start a page at any position.
+        return page.isPresent()
+                ? new OutputPage(page.get(), page.get().size() >= limit)
+                : WalletNode.super.outputsAfter(owners, after, limit);
+    }
+
+    @Override
+    public Optional<Summary> summary(Collection<Address> owners)
+            throws NodeException, InterruptedException {
+        if (!hasSummaries) {
+            return Optional.empty();
+        }
+        Optional<WalletCalls.Summary> summary =
+                query(() -> WalletQueries.summary(client, owners, progress));
+        hasSummaries = summary.isPresent();
+        return summary.filter(WalletCalls.Summary::isHeldComplete).map(RpcWalletNode::summary);
+    }
+
+    private static Summary summary(WalletCalls.Summary summary) {
+        List<WalletCalls.Total> totals =
+                summary.addresses().stream()
+                        .flatMap(one -> Stream.of(one.spendable(), one.collateral(), one.locked()))
+                        .toList();
+        return new Summary(
+                totals.stream().mapToLong(WalletCalls.Total::coins).sum(),
+                totals.stream().mapToLong(WalletCalls.Total::units).reduce(0, Math::addExact),
+                summary.held().stream().map(RpcWalletNode::output).toList());
+    }
+
+    /** Empty for a node that lists spendable coins only. */
+    private Optional<List<Output>> withHeld(Collection<Address> owners, Optional<OutPoint> after, int limit)
             throws RpcException, InterruptedException {
         if (listsHeldCoins) {
             Optional<List<WalletCalls.HeldOutput>> held =
-                    client.callIfSupported(WalletCalls.outputs(owners, after));
+                    client.callIfSupported(WalletCalls.outputs(owners, after, limit));
             if (held.isPresent()) {
-                return held.get().stream().map(RpcWalletNode::output).toList();
+                return Optional.of(held.get().stream().map(RpcWalletNode::output).toList());
             }
             listsHeldCoins = false;
+        }
+        return Optional.empty();
+    }
+
+    private List<Output> page(List<Address> owners, Optional<OutPoint> after, int limit)
+            throws RpcException, InterruptedException {
+        Optional<List<Output>> page = withHeld(owners, after, limit);
+        if (page.isPresent()) {
+            return page.get();
         }
         return client.call(Calls.unspent(owners, 0, after)).stream()
                 .map(one -> new Output(coin(one), Optional.empty()))
@@ -101,7 +145,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public boolean anyUsed(List<Address> addresses) throws NodeException, InterruptedException {
         // UTXOs reveal what history does not: payments in no block yet, or older than a snapshot.
-        return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty()).isEmpty());
+        return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
     }
 
     private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
@@ -188,13 +232,25 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public Page received(Collection<Address> owners, Optional<DepositCursor> after)
             throws NodeException, InterruptedException {
+        Part part = receivedNext(owners, after);
+        List<Received> all = new ArrayList<>(part.page().received());
+        while (part.more()) {
+            part = receivedNext(owners, Optional.of(part.page().end()));
+            all.addAll(part.page().received());
+        }
+        return new Page(all, part.page().end());
+    }
+
+    @Override
+    public Part receivedNext(Collection<Address> owners, Optional<DepositCursor> after)
+            throws NodeException, InterruptedException {
         Optional<WalletCalls.Cursor> start =
                 after.map(cursor -> new WalletCalls.Cursor(cursor.height(), cursor.position()));
         WalletCalls.TransferPage page =
-                query(() -> new TransferReader(client, owners, progress).after(start));
-        return new Page(
+                query(() -> new TransferReader(client, owners).after(start));
+        return new Part(new Page(
                 page.transfers().stream().flatMap(RpcWalletNode::received).toList(),
-                cursor(page.cursor().orElseThrow()));
+                cursor(page.cursor().orElseThrow())), page.more());
     }
 
     private static Stream<Received> received(WalletCalls.Transfer transfer) {

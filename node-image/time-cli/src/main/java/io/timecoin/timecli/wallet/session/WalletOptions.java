@@ -49,8 +49,13 @@ public final class WalletOptions {
     /** Opens the wallet, and waits for as long as another program has it open. */
     public WalletFile open(CliContext context)
             throws WalletException, IOException, InterruptedException {
+        context.terminal().onInterrupt("nothing was sent or changed");
         Optional<char[]> given = given();
-        char[] passphrase = given.orElseGet(() -> prompt(context.terminal(), "Passphrase: "));
+        if (given.isEmpty()) {
+            WalletFile.requirePresent(file(context));
+        }
+        char[] passphrase =
+                given.orElseGet(() -> prompt(context.terminal(), "Wallet " + file(context) + "\nPassphrase: "));
         try {
             WalletFile opened =
                     openWhenFree(

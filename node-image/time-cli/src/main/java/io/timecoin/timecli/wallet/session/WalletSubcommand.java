@@ -15,4 +15,14 @@ public abstract class WalletSubcommand implements Callable<Integer> {
     protected WalletSubcommand(CliContext context) {
         this.context = context;
     }
+
+    /** Call before a change of the wallet file that does no harm if it is repeated. */
+    protected final void beforeSaving() {
+        beforeSaving("run the command again to be sure");
+    }
+
+    /** Call before a change of the wallet file, with the way to find out whether an interrupt came too late to stop it. */
+    protected final void beforeSaving(String check) {
+        context.terminal().onInterrupt("the change may have been saved; " + check);
+    }
 }

@@ -1,0 +1,191 @@
+package io.timecoin.timecli.wallet.payment;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.Plural;
+import io.timecoin.cli.Terminal;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutputOwner;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
+import io.timecoin.wallet.Account;
+import io.timecoin.wallet.CoinMerge;
+import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.PendingSpend;
+import io.timecoin.wallet.SpendOutcome;
+import io.timecoin.wallet.Spending;
+import io.timecoin.wallet.WalletException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Merges the wallet's coins, so that later payments need few of them. */
+@Command(
+        name = "merge",
+        description =
+                "Merges the spendable coins of each address into one coin, 500 coins at a time. It is safe to interrupt, and"
+                        + " running it again continues the merge. --max-fee limits the sum of all fees.")
+public final class Merge extends WalletSubcommand {
+    /** Blocks that a step may have to wait for: the merge fills the mempool faster than blocks empty it. */
+    private static final int BLOCKS_TO_WAIT = 2;
+
+    private static final String CONTINUE = "To continue, run the same command again";
+
+    @Mixin private final NodeOptions node = new NodeOptions();
+    @Mixin private final OutputOption output = new OutputOption();
+    @Mixin private final SpendOptions spending = new SpendOptions();
+
+    @Option(
+            names = "--to",
+            paramLabel = "ADDRESS",
+            description =
+                    "Merges the coins of all addresses at this one of the wallet. Coins that change their address cost 0.1 %%.")
+    private Optional<String> to = Optional.empty();
+
+    /** Why the merge has ended early, if it has. */
+    private Optional<Stop> stop = Optional.empty();
+
+    private record Stop(ExitCode code, String reason) {}
+
+    public Merge(CliContext context) {
+        super(context);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Optional<Address> target = to.map(InputParser::address);
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+            online.sync().await(spending.timeout());
+            if (!spending.isDryRun()) {
+                online.settle();
+            }
+            Account account = online.account();
+            if (!approve(online, account, target)) {
+                return ExitCode.OK.number();
+            }
+            Duration timeout =
+                    spending.timeoutWith(
+                            Duration.ofSeconds(online.genesis().blockIntervalSeconds())
+                                    .multipliedBy(BLOCKS_TO_WAIT));
+            completeLastStep(online, account, timeout);
+            return report(
+                    stop.isPresent() ? new CoinMerge.Tally(0, 0, 0) : merge(online, account, target, timeout));
+        }
+    }
+
+    /** Counting the cost lists every coin, so it is done only if somebody looks at the result. */
+    private boolean approve(OnlineWallet online, Account account, Optional<Address> target)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        if (!spending.showsCost(context.terminal(), output, wallet) && !spending.limitsFee()) {
+            return true;
+        }
+        CoinMerge.Tally cost =
+                account.merge(
+                        target,
+                        (draft, before) -> {
+                            online.progress().accept("counting the cost: " + coins(before) + " so far");
+                            return CoinMerge.simulation().perform(draft, before);
+                        });
+        return (cost.transactions() == 0 && !spending.isDryRun())
+                || spending.approve(json(cost), cost.fee(), context.terminal(), output, wallet);
+    }
+
+    /** Completes the step that an interrupted merge has left pending, so that its result is merged too. */
+    private void completeLastStep(OnlineWallet online, Account account, Duration timeout)
+            throws InterruptedException {
+        Set<Address> own = Set.copyOf(account.addresses());
+        List<PendingSpend> steps =
+                online.wallet().pending().stream()
+                        .filter(spend -> isStep(spend, own, online.wallet().network()))
+                        .toList();
+        context.terminal().onInterrupt("no new transaction was signed. " + CONTINUE);
+        account.outbox().deliver(steps, timeout, false).forEach(this::note);
+    }
+
+    private static boolean isStep(PendingSpend spend, Set<Address> own, NetworkType network) {
+        List<TxOutput> outputs = spend.transaction().outputs();
+        return outputs.size() == 1
+                && OutputOwner.of(outputs.getFirst().scriptPubkey(), network)
+                        .filter(own::contains)
+                        .filter(owner -> Spending.output(outputs.getFirst().value(), owner).equals(outputs.getFirst()))
+                        .isPresent();
+    }
+
+    private CoinMerge.Tally merge(
+            OnlineWallet online, Account account, Optional<Address> target, Duration timeout)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        return account.merge(
+                target,
+                (draft, before) -> {
+                    if (!spending.allows(before.fee() + draft.fee())) {
+                        stop = Optional.of(new Stop(ExitCode.FAILED, "the next transaction would exceed --max-fee"));
+                        return Optional.empty();
+                    }
+                    online.progress().accept(describe(before) + " so far");
+                    account.beforeSending(txids ->
+                            context.terminal()
+                                    .onInterrupt(
+                                            "%s, and %s may still become final. All coins stay in this wallet. %s"
+                                                    .formatted(describe(before), txids.getFirst(), CONTINUE)));
+                    Map<Hash, SpendOutcome> outcome = account.send(draft, timeout);
+                    outcome.forEach(this::note);
+                    return outcome.keySet().stream().findFirst().filter(_ -> stop.isEmpty());
+                });
+    }
+
+    private void note(Hash txid, SpendOutcome outcome) {
+        if (!(outcome instanceof SpendOutcome.Final)) {
+            stop =
+                    Optional.of(
+                            new Stop(
+                                    SpendReport.exitCode(List.of(outcome)),
+                                    txid + "  " + SpendReport.describe(outcome)));
+        }
+    }
+
+    private int report(CoinMerge.Tally done) {
+        Terminal terminal = context.terminal();
+        if (!output.isText()) {
+            output.print(terminal, json(done).put("complete", stop.isEmpty()));
+        } else if (done.transactions() > 0) {
+            terminal.printErr(describe(done) + "; fee " + Amounts.text(done.fee()) + " TIME");
+        } else if (stop.isEmpty()) {
+            terminal.printErr("there are no coins to merge");
+        }
+        stop.ifPresent(early ->
+                terminal.printErr(
+                        "time-cli: the merge is not complete: %s. %s".formatted(early.reason(), CONTINUE)));
+        return stop.map(Stop::code).orElse(ExitCode.OK).number();
+    }
+
+    private static String describe(CoinMerge.Tally tally) {
+        return "merged away %s in %s".formatted(coins(tally), Plural.of(tally.transactions(), "transaction"));
+    }
+
+    private static String coins(CoinMerge.Tally tally) {
+        return Plural.of(tally.removed(), "coin");
+    }
+
+    private static ObjectNode json(CoinMerge.Tally tally) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("fewer_coins", tally.removed())
+                .put("transactions", tally.transactions())
+                .put("fee", Amounts.decimal(tally.fee()));
+    }
+}
