@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script in accepting-payments.md leaves no partial line when the disk fills up during a write. */
 class PaymentRecipeTest {
@@ -68,13 +70,40 @@ class PaymentRecipeTest {
     @Test
     void halfAnIdNeverMarksAnotherWithdrawalAsPaid() throws Exception {
         Path paid = Files.writeString(folder.resolve("paid"), earlier);
-        Files.writeString(folder.resolve("withdrawals"), "w-12 address 5\nw-1 address 7\n");
+        Files.writeString(folder.resolve("withdrawals"), "w-12 TIME0a 5\nw-1 TIME0a 7\n");
 
         assertThat(run(FULL_DISK + "pay_withdrawals")).isNotZero();
         assertThat(paid).hasContent(earlier);
 
         assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
         assertThat(paid).hasContent(earlier + "w-12 tx-of-w-12\nw-1 tx-of-w-1\n");
+    }
+
+    @Test
+    void blankLinesCrLfAndAByteOrderMarkChangeNoId() throws Exception {
+        Files.writeString(folder.resolve("withdrawals"), "\ufeffw-1 TIME0a 5\r\n\r\n\n \nw-2\tTIME0a 7.5 \r\n");
+
+        assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
+
+        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1\nw-2 tx-of-w-2\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "w-2 TIME0a 12",
+                "w-2 TIME0a\nw-3 TIME0a 1\n",
+                "w-2 TIME0a all\nw-3 TIME0a 1\n",
+                "w-2 TIME0a 1 000\nw-3 TIME0a 1\n",
+                "w-2 --help 1\nw-3 TIME0a 1\n"
+            })
+    void aLineThatIsCutOffOrMalformedIsNamedAndEndsThePayments(String rest) throws Exception {
+        Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a 5\n" + rest);
+
+        assertThat(run("pay_withdrawals 2> errors")).isNotZero();
+
+        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1\n");
+        assertThat(folder.resolve("errors")).content().contains("line 2", "w-2");
     }
 
     private int run(String commands) throws IOException, InterruptedException {
