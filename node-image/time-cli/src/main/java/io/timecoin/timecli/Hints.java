@@ -14,7 +14,6 @@ import picocli.CommandLine.ParseResult;
 record Hints(CliContext context, ParseResult typed) implements UnaryOperator<String> {
     private static final List<String> WALLET = List.of("-w", "--passphrase-file");
     private static final List<String> NODE = List.of("-n", "--rpc-url", "--rpc-cookie", "--rpc-ca");
-    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:@%+=,-]+");
 
     /** A pipe from process substitution is gone when the command has ended, and a URL's user part is a secret. */
     private static final Pattern NOT_REPEATED = Pattern.compile("/dev/.*|/proc/.*|https?://[^/]*@.*");
@@ -44,15 +43,11 @@ record Hints(CliContext context, ParseResult typed) implements UnaryOperator<Str
                 if (given.hasMatchedOption(name) && target.getCommandSpec().optionsMap().containsKey(name)) {
                     String value = given.matchedOption(name).originalStringValues().getLast();
                     if (!NOT_REPEATED.matcher(value).matches()) {
-                        added.addAll(List.of(name, quoted(value)));
+                        added.addAll(List.of(name, PrintedCommand.quote(value)));
                     }
                 }
             }
         }
         return added;
-    }
-
-    private static String quoted(String word) {
-        return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }
