@@ -41,15 +41,45 @@ public final class TimeCliCommand {
     static final HelpPage HELP =
             new HelpPage(
                     List.of(
-                            new HelpPage.Entry("wallet create", "Creates a wallet and shows its recovery phrase"),
+                            new HelpPage.Entry(
+                                    "wallet create",
+                                    "Creates a wallet and shows its recovery phrase"),
                             new HelpPage.Entry("wallet balance", "Shows what the wallet holds"),
-                            new HelpPage.Entry("send ADDRESS AMOUNT", "Pays, and waits until the payment is final"),
-                            new HelpPage.Entry("request AMOUNT", "Prints a link and a QR code to be paid with")),
+                            new HelpPage.Entry(
+                                    "send ADDRESS AMOUNT",
+                                    "Pays, and waits until the payment is final"),
+                            new HelpPage.Entry(
+                                    "request AMOUNT",
+                                    "Prints a link and a QR code to be paid with")),
                     List.of(
-                            new HelpPage.Task("Follow payments", "wallet history", "wallet deposits", "wallet pending", "wallet resend", "finality"),
-                            new HelpPage.Task("Keep a wallet", "wallet new-address", "wallet words", "wallet restore", "wallet import", "wallet merge"),
-                            new HelpPage.Task("Run a masternode", "masternode join", "masternode leave", "masternode-list"),
-                            new HelpPage.Task("Ask a node", "get-blockchain-info", "get-block", "get-transaction", "get-balance", "get-peer-info", "get-rules", "get-join-line")),
+                            new HelpPage.Task(
+                                    "Follow payments",
+                                    "wallet history",
+                                    "wallet deposits",
+                                    "wallet pending",
+                                    "wallet resend",
+                                    "finality"),
+                            new HelpPage.Task(
+                                    "Keep a wallet",
+                                    "wallet new-address",
+                                    "wallet words",
+                                    "wallet restore",
+                                    "wallet import",
+                                    "wallet merge"),
+                            new HelpPage.Task(
+                                    "Run a masternode",
+                                    "masternode join",
+                                    "masternode leave",
+                                    "masternode-list"),
+                            new HelpPage.Task(
+                                    "Ask a node",
+                                    "get-blockchain-info",
+                                    "get-block",
+                                    "get-transaction",
+                                    "get-balance",
+                                    "get-peer-info",
+                                    "get-rules",
+                                    "get-join-line")),
                     List.of(
                             "time-cli wallet create",
                             "time-cli send TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b 12.5",

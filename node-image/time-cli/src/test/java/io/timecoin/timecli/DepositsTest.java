@@ -92,13 +92,16 @@ class DepositsTest {
                         "listtransfers",
                         parameters ->
                                 parameters.path(1).isNull() && !parameters.path(3).asBoolean()
-                                        ? transfers(parameters).replace("7:1", "6:1").replace("],\"cursor", "],\"more\":true,\"cursor")
+                                        ? transfers(parameters)
+                                                .replace("7:1", "6:1")
+                                                .replace("],\"cursor", "],\"more\":true,\"cursor")
                                         : transfers(parameters));
 
         assertThat(deposits("-o", "json")).as(shell.err()).isZero();
 
         JsonNode printed = new JsonMapper().readTree(shell.out());
-        assertThat(printed.path("deposits").findValuesAsText("cursor")).containsExactly("6:1:" + BLOCK, "7:1:" + BLOCK);
+        assertThat(printed.path("deposits").findValuesAsText("cursor"))
+                .containsExactly("6:1:" + BLOCK, "7:1:" + BLOCK);
         assertThat(printed.path("cursor").asText()).isEqualTo("7:1:" + BLOCK);
     }
 

@@ -45,7 +45,7 @@ class LabelTest {
         shell.node().answer("listunspent", "[]");
         shell.node()
                 .answer(
-                        "listunspent[0,%d,[\"%s\"],10000,null,true]"
+                        "listunspent[0,%d,[\"%s\"],1000,null,true]"
                                 .formatted(Long.MAX_VALUE, OTHER),
                         "[{\"txid\":\"%064x\",\"vout\":0,\"amount\":20,\"spendable\":true,\"address\":\"%s\"}]"
                                 .formatted(1, OTHER));

@@ -156,7 +156,9 @@ class LargeWalletTest {
         shell.node()
                 .answerWith(
                         "listtransfers",
-                        parameters -> dailyRewards(parameters).replace("from\":0", "from\":" + (REWARDS - 10)));
+                        parameters ->
+                                dailyRewards(parameters)
+                                        .replace("from\":0", "from\":" + (REWARDS - 10)));
 
         assertThat(shell.run("wallet", "history", "--limit", "5")).isZero();
         assertThat(shell.err()).isEmpty();
@@ -171,7 +173,9 @@ class LargeWalletTest {
         assertThat(shell.run("wallet", "balance")).as(shell.err()).isZero();
 
         assertThat(shell.out()).contains("spendable  7000000.0", "coins      1000000");
-        assertThat(shell.node().calls()).noneMatch(call -> call.startsWith("listunspent") && call.contains(shell.address()));
+        assertThat(shell.node().calls())
+                .noneMatch(
+                        call -> call.startsWith("listunspent") && call.contains(shell.address()));
     }
 
     @Test

@@ -149,12 +149,23 @@ class MasternodeCommandsTest {
     void aSecondChangeWithinABlockStartsFromTheFirst() throws IOException {
         chain(3, 4, 1, 2, 3, 4, NEWCOMER);
         String changed = WithStubNode.LEGACY_ADDRESS;
-        shell.node().answer("getregistration", REGISTRATION.formatted(key(NEWCOMER).toHex(), changed));
+        shell.node()
+                .answer("getregistration", REGISTRATION.formatted(key(NEWCOMER).toHex(), changed));
 
         assertThat(join()).isEqualTo(2);
         assertThat(shell.err()).contains("already registered", "takes effect after the next block");
 
-        assertThat(run(NEWCOMER, List.of("join", "--tier", "Free", "--name", "renamed", "--dry-run"))).isZero();
+        assertThat(
+                        run(
+                                NEWCOMER,
+                                List.of(
+                                        "join",
+                                        "--tier",
+                                        "Free",
+                                        "--name",
+                                        "renamed",
+                                        "--dry-run")))
+                .isZero();
         assertThat(shell.out()).contains("re-register renamed as Free, with rewards to " + changed);
         assertThat(join("--reward", shell.address())).isZero();
     }
@@ -163,7 +174,10 @@ class MasternodeCommandsTest {
     void withAnOlderNodeASecondChangeWaitsForTheBlock() throws IOException {
         chain(3, 4, 1, 2, 3, 4, NEWCOMER);
         assertThat(join()).isZero();
-        shell.node().answer("getrawmempool", "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
+        shell.node()
+                .answer(
+                        "getrawmempool",
+                        "[\"%s\"]".formatted(shell.node().submitted().getFirst().txid()));
 
         assertThat(join("--reward", shell.address())).isEqualTo(2);
 
@@ -177,7 +191,8 @@ class MasternodeCommandsTest {
 
         assertThat(join("--timeout", "0")).isEqualTo(4);
 
-        assertThat(shell.interruptNotice()).contains("register mine", shell.node().submitted().getFirst().txid().toHex());
+        assertThat(shell.interruptNotice())
+                .contains("register mine", shell.node().submitted().getFirst().txid().toHex());
     }
 
     /** The queried node is the first of the running ones. */

@@ -30,7 +30,11 @@ class MergeTest {
         assertThat(shell.typing("y\n", "wallet", "merge")).isZero();
 
         assertThat(shell.err())
-                .containsSubsequence("transactions  1", "fee           0.00100000", "[y/N]", "merged away 2 coins in 1 transaction; fee 0.001 TIME");
+                .containsSubsequence(
+                        "transactions  1",
+                        "fee           0.00100000",
+                        "[y/N]",
+                        "merged away 2 coins in 1 transaction; fee 0.001 TIME");
         assertThat(shell.node().submitted().getFirst().outputs())
                 .containsExactly(Spending.output(299_900_000, Address.parse(shell.address())));
     }
@@ -38,7 +42,9 @@ class MergeTest {
     @Test
     void aDryRunAndAFeeAboveTheMostSendNothing() {
         assertThat(shell.run("wallet", "merge", "--dry-run", "-o", "json")).isZero();
-        assertThat(shell.out()).isEqualToIgnoringWhitespace("{\"fewer_coins\":2,\"transactions\":1,\"fee\":0.00100000}");
+        assertThat(shell.out())
+                .isEqualToIgnoringWhitespace(
+                        "{\"fewer_coins\":2,\"transactions\":1,\"fee\":0.00100000}");
 
         assertThat(shell.run("wallet", "merge", "--max-fee", "0.0009")).isEqualTo(2);
         assertThat(shell.node().submitted()).isEmpty();
@@ -48,11 +54,13 @@ class MergeTest {
     void aStepThatIsPendingIsRepeatedAndNotSignedAgain() {
         shell.node().acceptAs("pending");
         assertThat(shell.run("wallet", "merge", "--timeout", "0")).isEqualTo(4);
-        assertThat(shell.interruptNotice()).contains(shell.node().submitted().getFirst().txid() + " may still become final");
+        assertThat(shell.interruptNotice())
+                .contains(shell.node().submitted().getFirst().txid() + " may still become final");
 
         assertThat(shell.run("wallet", "merge", "--timeout", "0")).isEqualTo(4);
 
-        assertThat(shell.err()).contains("the merge is not complete", "no quorum", "run the same command again");
+        assertThat(shell.err())
+                .contains("the merge is not complete", "no quorum", "run the same command again");
         assertThat(shell.node().submitted()).hasSize(1);
     }
 }

@@ -165,7 +165,9 @@ class PassphrasePromptTest {
             terminal.answer("Passphrase: ", PASSPHRASE + "\n");
             terminal.answer("Send it? [y/N] ", "n\n");
 
-            assertThat(terminal.finish()).containsPattern("amount +12.50000000").endsWith("n\nexit 2\n");
+            assertThat(terminal.finish())
+                    .containsPattern("amount +12.50000000")
+                    .endsWith("n\nexit 2\n");
         }
         assertThat(shell.node().submitted()).isEmpty();
     }

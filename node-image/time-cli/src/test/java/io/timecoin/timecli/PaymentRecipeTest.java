@@ -81,7 +81,9 @@ class PaymentRecipeTest {
 
     @Test
     void blankLinesCrLfAndAByteOrderMarkChangeNoId() throws Exception {
-        Files.writeString(folder.resolve("withdrawals"), "\ufeffw-1 TIME0a 5\r\n\r\n\n \nw-2\tTIME0a 7.5 \r\n");
+        Files.writeString(
+                folder.resolve("withdrawals"),
+                "\ufeffw-1 TIME0a 5\r\n\r\n\n \nw-2\tTIME0a 7.5 \r\n");
 
         assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
 

@@ -48,7 +48,14 @@ final class StubNode implements AutoCloseable {
         server = new StubServer(this::serve);
         server.route("/status", exchange -> StubServer.respond(exchange, 200, status.get()));
         // Behave like a 1.0.0 node until a test prepares a response.
-        for (String method : List.of("getrules", "listtransfers", "getmasternode", "getrecovery", "getaddresssummary", "getregistration")) {
+        for (String method :
+                List.of(
+                        "getrules",
+                        "listtransfers",
+                        "getmasternode",
+                        "getrecovery",
+                        "getaddresssummary",
+                        "getregistration")) {
             refuse(method, "{\"code\":-32601,\"message\":\"no such method\"}");
         }
         refuse("getfinalityproof", NOT_FOUND);
@@ -157,11 +164,14 @@ final class StubNode implements AutoCloseable {
 
     /** Applies the order, {@code limit} and {@code after} of {@code listunspent}. */
     private static JsonNode page(JsonNode coins, JsonNode parameters) {
-        Optional<OutPoint> after = Optional.ofNullable(parameters.path(4).textValue()).map(OutPoint::parse);
+        Optional<OutPoint> after =
+                Optional.ofNullable(parameters.path(4).textValue()).map(OutPoint::parse);
         return JSON.createArrayNode()
                 .addAll(
                         coins.valueStream()
-                                .filter(coin -> after.isEmpty() || outpoint(coin).compareTo(after.get()) > 0)
+                                .filter(coin ->
+                                        after.isEmpty()
+                                                || outpoint(coin).compareTo(after.get()) > 0)
                                 .sorted(Comparator.comparing(StubNode::outpoint))
                                 .limit(parameters.path(3).asInt(Integer.MAX_VALUE))
                                 .toList());

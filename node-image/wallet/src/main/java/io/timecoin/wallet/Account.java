@@ -142,7 +142,8 @@ public final class Account {
      *     insufficient, the wallet file has no room for it, or the node does not confirm a previously final transaction
      *     of this ID
      */
-    public Prepared prepare(Order request) throws WalletException, NodeException, InterruptedException {
+    public Prepared prepare(Order request)
+            throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
             if (recipient.address().network() != file.wallet().network()) {
                 throw new WalletException(
@@ -176,7 +177,8 @@ public final class Account {
     private void requireRoomForId(Order order) throws WalletException {
         if (order.id().isPresent()
                 && order.parts().isEmpty()
-                && file.wallet().paymentIds() + order.recipients().size() > Wallet.MAX_PAYMENT_IDS) {
+                && file.wallet().paymentIds() + order.recipients().size()
+                        > Wallet.MAX_PAYMENT_IDS) {
             throw new WalletException(
                     WalletException.Reason.BAD_INPUT,
                     "a wallet remembers the ids of at most %d payments, and this one has no room for another; nothing was sent. Drop the oldest with time-cli wallet forget-ids"
@@ -200,7 +202,8 @@ public final class Account {
     }
 
     /** Like {@link Registration#fund}, with as many of the wallet's spendable coins as that needs. */
-    public Registration.Funding fund(Optional<Coin> deposit, long locked, UnaryOperator<Address> owner)
+    public Registration.Funding fund(
+            Optional<Coin> deposit, long locked, UnaryOperator<Address> owner)
             throws WalletException, NodeException, InterruptedException {
         RuleSet rules = node.rules();
         return search().until(
@@ -224,7 +227,8 @@ public final class Account {
                     WalletException.Reason.BAD_INPUT,
                     target.get() + " is not an address of this wallet; nothing was sent");
         }
-        return new CoinMerge(node, addresses(), file.wallet().reserved(), target, step, notices).run();
+        return new CoinMerge(node, addresses(), file.wallet().reserved(), target, step, notices)
+                .run();
     }
 
     /** Never pays again automatically, because anyone who kept a dropped transaction can resubmit it. */
@@ -332,7 +336,15 @@ public final class Account {
     private void requireNoConflict(List<Coin> coins)
             throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> free =
-                OutputScan.find(node, coins.stream().collect(Collectors.toMap(Coin::outpoint, Coin::owner, (first, _) -> first))).stream()
+                OutputScan.find(
+                                node,
+                                coins.stream()
+                                        .collect(
+                                                Collectors.toMap(
+                                                        Coin::outpoint,
+                                                        Coin::owner,
+                                                        (first, _) -> first)))
+                        .stream()
                         .filter(output ->
                                 !(output.hold().orElse(null) instanceof WalletNode.Hold.Spend))
                         .map(output -> output.coin().outpoint())

@@ -37,7 +37,8 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
     private Priced pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
             throws WalletException, NodeException, InterruptedException {
         PaymentPlan cheapest =
-                SelfPayment.discount(PaymentPlan.pay(coins, recipients, rules), rules, false, false);
+                SelfPayment.discount(
+                        PaymentPlan.pay(coins, recipients, rules), rules, false, false);
         if (FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()) {
             return new Priced(cheapest, false);
         }

@@ -32,7 +32,9 @@ public record PendingSpend(Transaction transaction, long signedAt) {
         for (PendingSpend spend : spends) {
             for (TxInput input : spend.transaction().inputs()) {
                 SpendProof.parse(input.scriptSig())
-                        .map(proof -> addresses.computeIfAbsent(proof.key(), key -> Address.of(key, network)))
+                        .map(proof ->
+                                addresses.computeIfAbsent(
+                                        proof.key(), key -> Address.of(key, network)))
                         .ifPresent(owner -> inputs.put(input.previousOutput(), owner));
             }
         }

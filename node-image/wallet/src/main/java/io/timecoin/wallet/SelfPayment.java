@@ -28,7 +28,10 @@ final class SelfPayment {
         return rules.chargesGains()
                 ? new PaymentPlan(
                         plan.drafts().stream()
-                                .map(draft -> paysAnOwner(draft) ? discount(draft, isSweep, bySize) : draft)
+                                .map(draft ->
+                                        paysAnOwner(draft)
+                                                ? discount(draft, isSweep, bySize)
+                                                : draft)
                                 .toList())
                 : plan;
     }
@@ -70,7 +73,9 @@ final class SelfPayment {
                 draft.coins(),
                 Stream.concat(
                                 draft.paid().stream(),
-                                Stream.of(new Recipient(draft.coins().getFirst().owner(), draft.change())))
+                                Stream.of(
+                                        new Recipient(
+                                                draft.coins().getFirst().owner(), draft.change())))
                         .toList());
     }
 

@@ -86,7 +86,8 @@ public interface WalletNode {
         return new OutputPage(
                 outputs(owners).stream()
                         .filter(output ->
-                                after.isEmpty() || output.coin().outpoint().compareTo(after.get()) > 0)
+                                after.isEmpty()
+                                        || output.coin().outpoint().compareTo(after.get()) > 0)
                         .toList(),
                 false);
     }

@@ -156,7 +156,8 @@ class AccountTest {
 
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "true, true", "false, true"})
-    void aPaymentToTheAddressOfItsCoinsCostsTheMinimumOrItsSize(boolean sweeps, boolean isCrowded) throws Exception {
+    void aPaymentToTheAddressOfItsCoinsCostsTheMinimumOrItsSize(boolean sweeps, boolean isCrowded)
+            throws Exception {
         IntStream.range(0, 50).forEach(_ -> node.mint(own, 2_000 * TIME));
         if (isCrowded) {
             node.crowdBlocks();
@@ -183,15 +184,28 @@ class AccountTest {
         Order.Part part = new Order.Part(Hash.ZERO, List.of(new Recipient(SHOP, many.size())), 0);
         List<Order> orders = new ArrayList<>(file.wallet().orders());
         IntStream.range(0, Wallet.MAX_PAYMENT_IDS / many.size())
-                .forEach(i -> orders.add(new Order(Optional.of("old-" + i), many, false, List.of(part))));
-        file.update(old -> new Wallet(old.network(), old.chainId(), old.mnemonic(), 1, List.of(), old.pending(), old.book(), orders));
+                .forEach(i ->
+                        orders.add(new Order(Optional.of("old-" + i), many, false, List.of(part))));
+        file.update(old ->
+                new Wallet(
+                        old.network(),
+                        old.chainId(),
+                        old.mnemonic(),
+                        1,
+                        List.of(),
+                        old.pending(),
+                        old.book(),
+                        orders));
 
-        assertThatThrownBy(() -> account.prepare(order("new", 1))).hasMessageContaining("wallet forget-ids");
+        assertThatThrownBy(() -> account.prepare(order("new", 1)))
+                .hasMessageContaining("wallet forget-ids");
         assertThat(account.prepare(order("pending", 5)).plan().drafts()).isEmpty();
 
         file.update(wallet -> wallet.withNewestIds(1));
 
-        assertThat(file.wallet().orders()).map(order -> order.id().orElseThrow()).containsExactly("pending", "old-99");
+        assertThat(file.wallet().orders())
+                .map(order -> order.id().orElseThrow())
+                .containsExactly("pending", "old-99");
         assertThat(account.prepare(order("new", 1)).plan().drafts()).hasSize(1);
     }
 

@@ -30,7 +30,12 @@ class CoinMergeTest {
     private final Address second;
 
     CoinMergeTest(@TempDir Path folder) throws WalletException, IOException {
-        file = WalletFile.create(folder.resolve("wallet"), MemoryNode.newWallet().withDerived(2), MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
+        file =
+                WalletFile.create(
+                        folder.resolve("wallet"),
+                        MemoryNode.newWallet().withDerived(2),
+                        MemoryNode.PASSPHRASE,
+                        MemoryNode.CHEAP);
         account = new Account(file, node, node, _ -> {}, notices::add);
         first = account.addresses().getFirst();
         second = account.addresses().getLast();
@@ -51,10 +56,13 @@ class CoinMergeTest {
 
         CoinMerge.Tally done = account.merge(Optional.empty(), this::send);
 
-        assertThat(done).isEqualTo(new CoinMerge.Tally(4, 1_101, 4 * Fees.MINIMUM)).isEqualTo(simulated);
+        assertThat(done)
+                .isEqualTo(new CoinMerge.Tally(4, 1_101, 4 * Fees.MINIMUM))
+                .isEqualTo(simulated);
         assertThat(account.holdings().coins(Holdings.State.SPENDABLE))
                 .extracting(Coin::value)
-                .containsExactlyInAnyOrder(1_100 * TIME - 3 * Fees.MINIMUM, 3 * TIME - Fees.MINIMUM);
+                .containsExactlyInAnyOrder(
+                        1_100 * TIME - 3 * Fees.MINIMUM, 3 * TIME - Fees.MINIMUM);
         assertThat(account.merge(Optional.empty(), this::send).transactions()).isZero();
     }
 
@@ -63,8 +71,11 @@ class CoinMergeTest {
         mint(first, 100);
         mint(second, 10);
 
-        assertThat(account.merge(Optional.of(first), this::send).fee()).isEqualTo(Math.ceilDiv(10 * TIME, 1_001));
-        assertThat(node.outputs(account.addresses())).extracting(output -> output.coin().owner()).containsExactly(first);
+        assertThat(account.merge(Optional.of(first), this::send).fee())
+                .isEqualTo(Math.ceilDiv(10 * TIME, 1_001));
+        assertThat(node.outputs(account.addresses()))
+                .extracting(output -> output.coin().owner())
+                .containsExactly(first);
         assertThatThrownBy(() -> account.merge(Optional.of(MemoryNode.stranger(1)), this::send))
                 .hasMessageContaining("not an address of this wallet");
     }
@@ -73,7 +84,8 @@ class CoinMergeTest {
     void aMergeThatCrashedIsContinuedAndTheFileHoldsOneStepAtMost() throws Exception {
         mint(first, 1_001);
         account.beforeSending(_ -> node.fail(() -> MemoryNode.Fault.CRASH));
-        assertThatThrownBy(() -> account.merge(Optional.empty(), this::send)).isInstanceOf(MemoryNode.Crash.class);
+        assertThatThrownBy(() -> account.merge(Optional.empty(), this::send))
+                .isInstanceOf(MemoryNode.Crash.class);
         assertThat(file.wallet().pending()).hasSize(1);
         node.fail(() -> MemoryNode.Fault.NONE);
         node.advance();
@@ -112,7 +124,9 @@ class CoinMergeTest {
     private Optional<Hash> send(PaymentPlan.Draft draft, CoinMerge.Tally before)
             throws WalletException, NodeException, InterruptedException, IOException {
         Map<Hash, SpendOutcome> outcome = account.send(draft, Duration.ofSeconds(1));
-        assertThat(outcome.values()).as("after %s", before).containsExactly(new SpendOutcome.Final());
+        assertThat(outcome.values())
+                .as("after %s", before)
+                .containsExactly(new SpendOutcome.Final());
         return outcome.keySet().stream().findFirst();
     }
 }

@@ -275,7 +275,8 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
             throws NodeException {
         List<Output> page =
                 outputs(owners).stream()
-                        .filter(one -> after.isEmpty() || one.coin().outpoint().compareTo(after.get()) > 0)
+                        .filter(one ->
+                                after.isEmpty() || one.coin().outpoint().compareTo(after.get()) > 0)
                         .sorted(Comparator.comparing(one -> one.coin().outpoint()))
                         .limit(limit)
                         .toList();

@@ -41,7 +41,10 @@ final class RewardNode implements WalletNode {
 
     /** Returns the reward of a block, counted from 1. */
     Coin reward(int height) {
-        byte[] txid = ByteBuffer.allocate(Hash.LENGTH).putInt(Hash.LENGTH - Integer.BYTES, height).array();
+        byte[] txid =
+                ByteBuffer.allocate(Hash.LENGTH)
+                        .putInt(Hash.LENGTH - Integer.BYTES, height)
+                        .array();
         return new Coin(new OutPoint(new Hash(Bytes.of(txid)), 0), REWARD, owner);
     }
 
@@ -55,8 +58,10 @@ final class RewardNode implements WalletNode {
     }
 
     @Override
-    public OutputPage outputsAfter(Collection<Address> owners, Optional<OutPoint> after, int limit) {
-        int last = after.map(one -> new BigInteger(one.txid().toHex(), 16).intValueExact()).orElse(0);
+    public OutputPage outputsAfter(
+            Collection<Address> owners, Optional<OutPoint> after, int limit) {
+        int last =
+                after.map(one -> new BigInteger(one.txid().toHex(), 16).intValueExact()).orElse(0);
         List<Output> page =
                 IntStream.rangeClosed(last + 1, rewards)
                         .mapToObj(this::reward)

@@ -41,10 +41,15 @@ public final class JsonText {
     private static void alignZeros(JsonNode value) {
         int places = Amounts.decimal(1).scale();
         if (value instanceof ObjectNode object
-                && object.valueStream().anyMatch(one -> one.isBigDecimal() && one.decimalValue().scale() == places)) {
+                && object.valueStream()
+                        .anyMatch(one ->
+                                one.isBigDecimal() && one.decimalValue().scale() == places)) {
             object.properties().stream()
-                    .filter(field -> field.getValue().isBigDecimal() && field.getValue().decimalValue().signum() == 0)
-                    .forEach(field -> field.setValue(DecimalNode.valueOf(BigDecimal.valueOf(0, places))));
+                    .filter(field ->
+                            field.getValue().isBigDecimal()
+                                    && field.getValue().decimalValue().signum() == 0)
+                    .forEach(field ->
+                            field.setValue(DecimalNode.valueOf(BigDecimal.valueOf(0, places))));
         }
         value.forEach(JsonText::alignZeros);
     }

@@ -19,7 +19,8 @@ public final class OutputOption {
             case TEXT ->
                     JsonText.lines(
                                     terminal.interactive()
-                                            ? JsonText.withAlignedZeros(MasternodeEntries.readable(result))
+                                            ? JsonText.withAlignedZeros(
+                                                    MasternodeEntries.readable(result))
                                             : result,
                                     terminal.width())
                             .forEach(terminal::print);

@@ -55,10 +55,7 @@ final class Balance extends WalletSubcommand {
             result.put("coins", balances.coins());
             List<Address> watched = online.wallet().book().watched();
             if (!watched.isEmpty()) {
-                result.put(
-                        "watched",
-                        Amounts.decimal(
-                                online.balances(watched, List.of()).total()));
+                result.put("watched", Amounts.decimal(online.balances(watched, List.of()).total()));
             }
             ArrayNode causes = causes(holdings);
             if (!output.isText() || !causes.isEmpty()) {

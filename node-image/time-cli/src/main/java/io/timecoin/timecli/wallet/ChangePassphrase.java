@@ -40,7 +40,8 @@ final class ChangePassphrase extends WalletSubcommand {
                     source.isPresent()
                             ? WalletOptions.firstLine(source.get())
                             : WalletOptions.promptTwice(context.terminal());
-            beforeSaving("keep both passphrases until time-cli wallet addresses has opened the wallet with one");
+            beforeSaving(
+                    "keep both passphrases until time-cli wallet addresses has opened the wallet with one");
             try {
                 file.changePassphrase(passphrase);
             } finally {

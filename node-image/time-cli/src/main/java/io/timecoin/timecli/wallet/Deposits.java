@@ -59,10 +59,14 @@ final class Deposits extends WalletSubcommand {
             Set<Address> owners =
                     watched
                             ? watchedAddresses(online)
-                            : DepositFeed.addressesOf(online.file(), online.scan(), gap.addresses());
+                            : DepositFeed.addressesOf(
+                                    online.file(), online.scan(), gap.addresses());
             DepositFeed.Reader printer =
                     output.isText()
-                            ? (page, _) -> page.deposits().stream().map(Deposits::line).forEach(context.terminal()::print)
+                            ? (page, _) ->
+                                    page.deposits().stream()
+                                            .map(Deposits::line)
+                                            .forEach(context.terminal()::print)
                             : new DepositsJson(context.terminal());
             new DepositFeed(online.node())
                     .read(
@@ -72,7 +76,10 @@ final class Deposits extends WalletSubcommand {
                                 printer.read(page, isLast);
                                 page.collateral().forEach(this::reportCollateral);
                                 if (!isLast) {
-                                    online.progress().accept("reading the deposits: at block " + page.cursor().height());
+                                    online.progress()
+                                            .accept(
+                                                    "reading the deposits: at block "
+                                                            + page.cursor().height());
                                 }
                             });
         }
@@ -92,7 +99,8 @@ final class Deposits extends WalletSubcommand {
         context.terminal()
                 .printErr(
                         "%s is left out: its %s TIME for %s are the collateral of a masternode, and not spendable"
-                                .formatted(coin.outpoint(), Amounts.text(coin.value()), coin.owner()));
+                                .formatted(
+                                        coin.outpoint(), Amounts.text(coin.value()), coin.owner()));
     }
 
     private static String line(DepositFeed.Deposit deposit) {

@@ -78,7 +78,10 @@ final class NewAddress extends WalletSubcommand {
         if (count < 1 || count > Wallet.MAX_ADDRESSES - content.derived()) {
             throw CommandException.badInput(
                     "cannot add %s: a wallet has at most %d, and this one has %d"
-                            .formatted(Plural.of(count, "address"), Wallet.MAX_ADDRESSES, content.derived()));
+                            .formatted(
+                                    Plural.of(count, "address"),
+                                    Wallet.MAX_ADDRESSES,
+                                    content.derived()));
         }
     }
 

@@ -57,7 +57,9 @@ final class NewWallet implements AutoCloseable {
         String address = wallet.addresses(0, 1).getFirst().toString();
         context.terminal()
                 .onInterrupt(
-                        "the wallet " + file + " may have been created; if so, time-cli wallet words shows its recovery phrase");
+                        "the wallet "
+                                + file
+                                + " may have been created; if so, time-cli wallet words shows its recovery phrase");
         WalletFile.create(file, wallet, passphrase).close();
         context.terminal()
                 .printErr(

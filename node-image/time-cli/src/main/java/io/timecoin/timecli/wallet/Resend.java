@@ -41,7 +41,8 @@ final class Resend extends WalletSubcommand {
             online.sync().await(Duration.ofSeconds(timeoutSeconds));
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
             if (!online.wallet().pending().isEmpty()) {
-                online.reportOnInterrupt(online.wallet().pending().stream().map(PendingSpend::txid).toList());
+                online.reportOnInterrupt(
+                        online.wallet().pending().stream().map(PendingSpend::txid).toList());
             }
             outcomes.putAll(
                     online.outbox()

@@ -30,12 +30,12 @@ public final class WalletCommand {
                         new Watch(context),
                         new MnemonicDisplay(context),
                         new Balance(context),
-new Merge(context),
+                        new Merge(context),
                         new History(context),
                         new Deposits(context),
                         new Pending(context),
                         new Resend(context),
                         new Forget(context),
-new ForgetIds(context)));
+                        new ForgetIds(context)));
     }
 }

@@ -85,7 +85,10 @@ public final class History extends WalletSubcommand {
             printer.finish();
             if (isCut && limit.isEmpty()) {
                 context.terminal()
-                        .printErr("these are the newest " + rows + " rows; --limit shows more, and -o csv all");
+                        .printErr(
+                                "these are the newest "
+                                        + rows
+                                        + " rows; --limit shows more, and -o csv all");
             }
             if (movements.missingBelow() > 0) {
                 context.terminal()

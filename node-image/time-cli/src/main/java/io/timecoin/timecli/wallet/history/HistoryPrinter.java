@@ -29,8 +29,14 @@ final class HistoryPrinter {
 
     void print(HistoryRow row) {
         switch (form) {
-            case TEXT -> table.add(row.cells(book).stream().map(cell -> cell.isEmpty() ? "-" : cell).toList());
-            case JSON -> terminal.out().print((rows == 0 ? "[ " : ", ") + row.toJson(book).toPrettyString());
+            case TEXT ->
+                    table.add(
+                            row.cells(book).stream()
+                                    .map(cell -> cell.isEmpty() ? "-" : cell)
+                                    .toList());
+            case JSON ->
+                    terminal.out()
+                            .print((rows == 0 ? "[ " : ", ") + row.toJson(book).toPrettyString());
             case CSV -> {
                 if (rows == 0) {
                     terminal.print(Csv.line(HistoryRow.COLUMNS));
@@ -44,7 +50,10 @@ final class HistoryPrinter {
     void finish() {
         List<String> lines =
                 switch (form) {
-                    case TEXT -> rows == 0 ? List.of("none") : new Table(headings(), table).lines(terminal.width());
+                    case TEXT ->
+                            rows == 0
+                                    ? List.of("none")
+                                    : new Table(headings(), table).lines(terminal.width());
                     case JSON -> List.of(rows == 0 ? "[ ]" : " ]");
                     case CSV -> rows == 0 ? List.of(Csv.line(HistoryRow.COLUMNS)) : List.of();
                 };

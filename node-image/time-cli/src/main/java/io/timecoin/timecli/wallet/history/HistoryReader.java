@@ -89,11 +89,15 @@ final class HistoryReader {
         // One extra row shows whether the limit has cut anything off.
         int wanted = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
         int pageSize =
-                period.to().isPresent() ? WalletCalls.MAX_TRANSFERS : Math.min(wanted, WalletCalls.MAX_TRANSFERS);
+                period.to().isPresent()
+                        ? WalletCalls.MAX_TRANSFERS
+                        : Math.min(wanted, WalletCalls.MAX_TRANSFERS);
         WalletCalls.TransferPage page;
         try {
             // One starting point for all addresses, or a new block would be seen by some only.
-            page = transfers.before(new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
+            page =
+                    transfers.before(
+                            new WalletCalls.Cursor(node.call(Calls.blockCount()) + 1, 0), pageSize);
         } catch (RpcException e) {
             if (!WalletCalls.isUnsupported(e)) {
                 throw e;
@@ -106,7 +110,8 @@ final class HistoryReader {
         page.transfers().forEach(transfer -> unconfirmed.remove(transfer.txid()));
         unconfirmed.values().forEach(rows::add);
         while (add(page, unconfirmed.keySet(), rows)) {
-            progress.accept("reading the history: " + Plural.of(rows.count, "transaction") + " so far");
+            progress.accept(
+                    "reading the history: " + Plural.of(rows.count, "transaction") + " so far");
             page = transfers.before(page.cursor().orElseThrow(), pageSize);
         }
         return rows.isCut;
@@ -222,7 +227,10 @@ final class HistoryReader {
             if (period.contains(movement.time())) {
                 movements.add(movement);
             }
-            progress.accept("reading the history: " + Plural.of(movements.size(), "transaction") + " so far");
+            progress.accept(
+                    "reading the history: "
+                            + Plural.of(movements.size(), "transaction")
+                            + " so far");
         }
         return movements;
     }

@@ -77,20 +77,22 @@ final class Join extends MembershipRequest {
                             + tier.wireName()
                             + "; nothing was sent");
         }
-        Standing standing = Standing.of(online, holdings, masternode.publicKey());
-        Optional<Member> present = standing.masternode();
+        FinalRegistration newest = FinalRegistration.of(online, holdings, masternode.publicKey());
+        Optional<Member> present = newest.masternode();
         Member member = member(online.wallet(), masternode, present);
         if (present.equals(Optional.of(member))) {
             throw CommandException.badInput(
                     name
-                            + " is already registered with this tier and reward address" + standing.remark() + "; nothing was sent");
+                            + " is already registered with this tier and reward address"
+                            + newest.remark()
+                            + "; nothing was sent");
         }
         if (present.isEmpty()) {
             QuorumCheck quorum = quorum(online);
             quorum.join(
                     member, quorum.addsAbsentVoter(member) ? queued(online, holdings) : List.of());
         }
-        Optional<Coin> deposit = standing.deposit();
+        Optional<Coin> deposit = newest.deposit();
         Hash chain = online.wallet().chainId();
         String summary =
                 "%s %s as %s, with rewards to %s"
@@ -125,7 +127,7 @@ final class Join extends MembershipRequest {
             throws RpcException, InterruptedException {
         List<Member> queued = new ArrayList<>();
         holdings.entries().forEach(entry -> entry.masternode().ifPresent(queued::add));
-        for (MembershipRecord record : Standing.inMempool(online)) {
+        for (MembershipRecord record : FinalRegistration.inMempool(online)) {
             if (record instanceof MembershipRecord.Join join) {
                 queued.add(join.member());
             }

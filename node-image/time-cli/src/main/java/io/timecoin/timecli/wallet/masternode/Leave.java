@@ -55,12 +55,14 @@ final class Leave extends MembershipRequest {
 
     private Change byKey(OnlineWallet online, Holdings holdings, Signer key)
             throws RpcException, InterruptedException {
-        Standing standing = Standing.of(online, holdings, key.publicKey());
+        FinalRegistration newest = FinalRegistration.of(online, holdings, key.publicKey());
         Member member =
-                standing.masternode()
+                newest.masternode()
                         .orElseThrow(() ->
                                 CommandException.badInput(
-                                        "no masternode is registered with this key, or it has asked to leave already" + standing.remark() + "; nothing was sent"));
+                                        "no masternode is registered with this key, or it has asked to leave already"
+                                                + newest.remark()
+                                                + "; nothing was sent"));
         quorum(online).leave(member);
         return new Change(
                 "deregister " + member.name(),
@@ -81,7 +83,8 @@ final class Leave extends MembershipRequest {
         List<PublicKey> matching =
                 holdings.entries().stream()
                         .flatMap(entry -> entry.masternode().stream())
-                        .filter(one -> one.name().equals(name) || one.publicKey().toHex().equals(name))
+                        .filter(one ->
+                                one.name().equals(name) || one.publicKey().toHex().equals(name))
                         .map(Member::publicKey)
                         .distinct()
                         .toList();
@@ -98,14 +101,15 @@ final class Leave extends MembershipRequest {
                                     name,
                                     owned.isEmpty() ? "none" : String.join(", ", owned)));
         }
-        // The wallet may also hold the collateral of an earlier registration, which no longer counts.
-        Standing standing = Standing.of(online, holdings, matching.getFirst());
-        if (standing.masternode().isEmpty() || standing.deposit().isEmpty()) {
+        // The wallet may also hold the collateral of an earlier registration, which no longer
+        // counts.
+        FinalRegistration newest = FinalRegistration.of(online, holdings, matching.getFirst());
+        if (newest.masternode().isEmpty() || newest.deposit().isEmpty()) {
             throw CommandException.badInput(
                     "%s has asked to leave already, or is registered with other collateral now%s; nothing was sent"
-                            .formatted(name, standing.remark()));
+                            .formatted(name, newest.remark()));
         }
-        quorum(online).leave(standing.masternode().get());
-        return new Change("deregister " + name, standing.deposit(), 0, _ -> List.of());
+        quorum(online).leave(newest.masternode().get());
+        return new Change("deregister " + name, newest.deposit(), 0, _ -> List.of());
     }
 }

@@ -84,7 +84,9 @@ public final class Merge extends WalletSubcommand {
                                     .multipliedBy(BLOCKS_TO_WAIT));
             completeLastStep(online, account, timeout);
             return report(
-                    stop.isPresent() ? new CoinMerge.Tally(0, 0, 0) : merge(online, account, target, timeout));
+                    stop.isPresent()
+                            ? new CoinMerge.Tally(0, 0, 0)
+                            : merge(online, account, target, timeout));
         }
     }
 
@@ -98,7 +100,8 @@ public final class Merge extends WalletSubcommand {
                 account.merge(
                         target,
                         (draft, before) -> {
-                            online.progress().accept("counting the cost: " + coins(before) + " so far");
+                            online.progress()
+                                    .accept("counting the cost: " + coins(before) + " so far");
                             return CoinMerge.simulation().perform(draft, before);
                         });
         return (cost.transactions() == 0 && !spending.isDryRun())
@@ -122,7 +125,9 @@ public final class Merge extends WalletSubcommand {
         return outputs.size() == 1
                 && OutputOwner.of(outputs.getFirst().scriptPubkey(), network)
                         .filter(own::contains)
-                        .filter(owner -> Spending.output(outputs.getFirst().value(), owner).equals(outputs.getFirst()))
+                        .filter(owner ->
+                                Spending.output(outputs.getFirst().value(), owner)
+                                        .equals(outputs.getFirst()))
                         .isPresent();
     }
 
@@ -133,7 +138,11 @@ public final class Merge extends WalletSubcommand {
                 target,
                 (draft, before) -> {
                     if (!spending.allows(before.fee() + draft.fee())) {
-                        stop = Optional.of(new Stop(ExitCode.FAILED, "the next transaction would exceed --max-fee"));
+                        stop =
+                                Optional.of(
+                                        new Stop(
+                                                ExitCode.FAILED,
+                                                "the next transaction would exceed --max-fee"));
                         return Optional.empty();
                     }
                     online.progress().accept(describe(before) + " so far");
@@ -141,7 +150,10 @@ public final class Merge extends WalletSubcommand {
                             context.terminal()
                                     .onInterrupt(
                                             "%s, and %s may still become final. All coins stay in this wallet. %s"
-                                                    .formatted(describe(before), txids.getFirst(), CONTINUE)));
+                                                    .formatted(
+                                                            describe(before),
+                                                            txids.getFirst(),
+                                                            CONTINUE)));
                     Map<Hash, SpendOutcome> outcome = account.send(draft, timeout);
                     outcome.forEach(this::note);
                     return outcome.keySet().stream().findFirst().filter(_ -> stop.isEmpty());
@@ -169,12 +181,14 @@ public final class Merge extends WalletSubcommand {
         }
         stop.ifPresent(early ->
                 terminal.printErr(
-                        "time-cli: the merge is not complete: %s. %s".formatted(early.reason(), CONTINUE)));
+                        "time-cli: the merge is not complete: %s. %s"
+                                .formatted(early.reason(), CONTINUE)));
         return stop.map(Stop::code).orElse(ExitCode.OK).number();
     }
 
     private static String describe(CoinMerge.Tally tally) {
-        return "merged away %s in %s".formatted(coins(tally), Plural.of(tally.transactions(), "transaction"));
+        return "merged away %s in %s"
+                .formatted(coins(tally), Plural.of(tally.transactions(), "transaction"));
     }
 
     private static String coins(CoinMerge.Tally tally) {

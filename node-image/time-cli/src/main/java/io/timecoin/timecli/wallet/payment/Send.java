@@ -86,7 +86,9 @@ public final class Send extends WalletSubcommand {
             online.sync().await(spending.timeout());
             Account account = online.account();
             boolean repeated = id.flatMap(online.wallet()::order).isPresent();
-            id.flatMap(online.wallet()::order).map(Order::txids).ifPresent(online::reportOnInterrupt);
+            id.flatMap(online.wallet()::order)
+                    .map(Order::txids)
+                    .ifPresent(online::reportOnInterrupt);
             List<Hash> equal = repeated ? List.of() : account.pendingLike(request);
             Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
             checkForDuplicate(equal, decided);
@@ -103,7 +105,9 @@ public final class Send extends WalletSubcommand {
                 return ExitCode.OK.number();
             }
             String remark =
-                    signs ? unsentRemark(payment, account) : "; signed by an earlier command with this id";
+                    signs
+                            ? unsentRemark(payment, account)
+                            : "; signed by an earlier command with this id";
             Instant start = context.clock().instant();
             Account.Receipt receipt = account.send(payment, spending.timeout());
             ObjectNode details =
@@ -115,11 +119,7 @@ public final class Send extends WalletSubcommand {
                             receipt.outcomes(),
                             receipt.order().fee(),
                             Duration.between(start, context.clock().instant()))
-                    .print(
-                            online,
-                            output,
-                            details,
-remark);
+                    .print(online, output, details, remark);
         }
     }
 
@@ -206,8 +206,7 @@ remark);
                     name(one, book, list.addObject()).put("amount", Amounts.decimal(one.amount())));
         }
         PaymentPlan plan = payment.plan();
-        json.put("amount", Amounts.decimal(plan.amount()))
-                .put("fee", Amounts.decimal(plan.fee()));
+        json.put("amount", Amounts.decimal(plan.amount())).put("fee", Amounts.decimal(plan.fee()));
         // A large wallet is counted only for a dry run, so that its payments are as quick as any.
         OptionalLong spendable =
                 payment.spendable().isEmpty() && spending.isDryRun()
@@ -218,7 +217,9 @@ remark);
             json.put("change", Amounts.decimal(plan.change()));
         }
         spendable.ifPresent(before ->
-                json.put(isForScript ? "left" : "spendable afterwards", Amounts.decimal(before - payment.cost())));
+                json.put(
+                        isForScript ? "left" : "spendable afterwards",
+                        Amounts.decimal(before - payment.cost())));
         return plan.drafts().size() == 1 ? json : json.put("transactions", plan.drafts().size());
     }
 

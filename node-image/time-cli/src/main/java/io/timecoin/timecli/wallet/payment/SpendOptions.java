@@ -21,7 +21,9 @@ public final class SpendOptions {
             names = "--timeout",
             paramLabel = "SECONDS",
             description =
-                    "Longest wait for each transaction to become final. Default: " + DEFAULT_TIMEOUT_SECONDS + ", and for wallet merge two block intervals more.")
+                    "Longest wait for each transaction to become final. Default: "
+                            + DEFAULT_TIMEOUT_SECONDS
+                            + ", and for wallet merge two block intervals more.")
     private Optional<Integer> timeoutSeconds = Optional.empty();
 
     @Option(
@@ -47,7 +49,9 @@ public final class SpendOptions {
 
     /** Returns the given timeout, or else the default plus this much. */
     Duration timeoutWith(Duration extra) {
-        return timeoutSeconds.map(Duration::ofSeconds).orElse(extra.plusSeconds(DEFAULT_TIMEOUT_SECONDS));
+        return timeoutSeconds
+                .map(Duration::ofSeconds)
+                .orElse(extra.plusSeconds(DEFAULT_TIMEOUT_SECONDS));
     }
 
     boolean limitsFee() {
@@ -64,8 +68,12 @@ public final class SpendOptions {
     }
 
     /** Whether {@link #approve} shows the cost, as a dry run or as a question. */
-    boolean showsCost(Terminal terminal, OutputOption output, WalletOptions wallet) throws IOException {
-        return dryRun || (!yes && output.isText() && (terminal.interactive() || wallet.isPassphraseTyped()));
+    boolean showsCost(Terminal terminal, OutputOption output, WalletOptions wallet)
+            throws IOException {
+        return dryRun
+                || (!yes
+                        && output.isText()
+                        && (terminal.interactive() || wallet.isPassphraseTyped()));
     }
 
     public boolean isDryRun() {
@@ -93,7 +101,9 @@ public final class SpendOptions {
         }
         if (showsCost(terminal, output, wallet)) {
             // The cost is part of the question, because standard error may be redirected too.
-            if (!terminal.confirm(String.join("\n", JsonText.lines(JsonText.withAlignedZeros(cost))) + "\nSend it?")) {
+            if (!terminal.confirm(
+                    String.join("\n", JsonText.lines(JsonText.withAlignedZeros(cost)))
+                            + "\nSend it?")) {
                 throw CommandException.badInput("nothing was sent");
             }
         }

@@ -51,7 +51,11 @@ public record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration t
         Terminal terminal = wallet.context().terminal();
         ExitCode code = exitCode(outcomes.values());
         if (code == ExitCode.OK) {
-            terminal.onInterrupt("the payment is final, so do not pay again. Its transactions: " + outcomes.keySet().stream().map(Hash::toHex).collect(Collectors.joining(", ")));
+            terminal.onInterrupt(
+                    "the payment is final, so do not pay again. Its transactions: "
+                            + outcomes.keySet().stream()
+                                    .map(Hash::toHex)
+                                    .collect(Collectors.joining(", ")));
         }
         List<Hash> alive =
                 outcomes.keySet().stream()

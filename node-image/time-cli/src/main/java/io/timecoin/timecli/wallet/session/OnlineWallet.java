@@ -121,7 +121,12 @@ public record OnlineWallet(
     /** Derives every key, so a command calls this once. Once it signs, an interrupt reports the transactions. */
     public Account account() {
         Account account =
-                new Account(file, node, Pace.of(context.clock()), progress, context.terminal()::printErr);
+                new Account(
+                        file,
+                        node,
+                        Pace.of(context.clock()),
+                        progress,
+                        context.terminal()::printErr);
         account.beforeSending(this::reportOnInterrupt);
         return account;
     }
@@ -131,7 +136,10 @@ public record OnlineWallet(
         context.terminal()
                 .onInterrupt(
                         "this does not cancel the payment, which may still become final as %s. Do not pay again: time-cli wallet resend completes it, and time-cli wallet history shows its state"
-                                .formatted(txids.stream().map(Hash::toHex).collect(Collectors.joining(", "))));
+                                .formatted(
+                                        txids.stream()
+                                                .map(Hash::toHex)
+                                                .collect(Collectors.joining(", "))));
     }
 
     /** Returns what some addresses hold, without the keys that {@link #account} needs. */

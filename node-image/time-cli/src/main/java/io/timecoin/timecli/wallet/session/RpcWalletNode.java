@@ -64,7 +64,10 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                             if (!outputs.isEmpty()) {
                                 progress.accept("listing coins: " + outputs.size() + " so far");
                             }
-                            return page(batch, last.map(output -> output.coin().outpoint()), Calls.UNSPENT_PAGE);
+                            return page(
+                                    batch,
+                                    last.map(output -> output.coin().outpoint()),
+                                    Calls.UNSPENT_PAGE);
                         },
                         outputs::add);
             }
@@ -106,7 +109,8 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     /** Empty for a node that lists spendable coins only. */
-    private Optional<List<Output>> withHeld(Collection<Address> owners, Optional<OutPoint> after, int limit)
+    private Optional<List<Output>> withHeld(
+            Collection<Address> owners, Optional<OutPoint> after, int limit)
             throws RpcException, InterruptedException {
         if (listsHeldCoins) {
             Optional<List<WalletCalls.HeldOutput>> held =
@@ -145,7 +149,8 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public boolean anyUsed(List<Address> addresses) throws NodeException, InterruptedException {
         // UTXOs reveal what history does not: payments in no block yet, or older than a snapshot.
-        return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
+        return query(
+                () -> hasHistory(addresses) || !page(addresses, Optional.empty(), 1).isEmpty());
     }
 
     private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
@@ -248,9 +253,11 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
                 after.map(cursor -> new WalletCalls.Cursor(cursor.height(), cursor.position()));
         WalletCalls.TransferPage page =
                 query(() -> new TransferReader(client, owners).after(start));
-        return new Part(new Page(
-                page.transfers().stream().flatMap(RpcWalletNode::received).toList(),
-                cursor(page.cursor().orElseThrow())), page.more());
+        return new Part(
+                new Page(
+                        page.transfers().stream().flatMap(RpcWalletNode::received).toList(),
+                        cursor(page.cursor().orElseThrow())),
+                page.more());
     }
 
     private static Stream<Received> received(WalletCalls.Transfer transfer) {

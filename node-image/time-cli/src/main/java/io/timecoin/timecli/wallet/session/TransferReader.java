@@ -60,7 +60,8 @@ public record TransferReader(RpcClient node, Collection<Address> addresses) {
                 List.copyOf(found.values()), ends.stream().findFirst(), more, completeFrom);
     }
 
-    private static WalletCalls.Transfer merge(WalletCalls.Transfer one, WalletCalls.Transfer other) {
+    private static WalletCalls.Transfer merge(
+            WalletCalls.Transfer one, WalletCalls.Transfer other) {
         return new WalletCalls.Transfer(
                 one.cursor(),
                 one.txid(),

@@ -55,7 +55,8 @@ public final class WalletOptions {
             WalletFile.requirePresent(file(context));
         }
         char[] passphrase =
-                given.orElseGet(() -> prompt(context.terminal(), "Wallet " + file(context) + "\nPassphrase: "));
+                given.orElseGet(() ->
+                        prompt(context.terminal(), "Wallet " + file(context) + "\nPassphrase: "));
         try {
             WalletFile opened =
                     openWhenFree(

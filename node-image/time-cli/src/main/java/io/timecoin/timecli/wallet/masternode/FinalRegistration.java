@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param deposit the collateral of that registration, if the wallet owns it
  * @param awaitsBlock whether the last change is in no block yet
  */
-record Standing(Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
+record FinalRegistration(Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
     /** The newest transactions that are searched for registrations; each costs a call. */
     private static final int MEMPOOL_SCAN = 1_000;
 
@@ -37,10 +37,11 @@ record Standing(Optional<Member> masternode, Optional<Coin> deposit, boolean awa
      * @param held the wallet's coins that are not spendable
      * @throws CommandException if a change is under way whose result cannot be known yet
      */
-    static Standing of(OnlineWallet online, Holdings held, PublicKey key)
+    static FinalRegistration of(OnlineWallet online, Holdings held, PublicKey key)
             throws RpcException, InterruptedException {
         for (PendingSpend spend : online.wallet().pending()) {
-            if (records(spend.transaction(), online.wallet()).anyMatch(record -> record.key().equals(key))) {
+            if (records(spend.transaction(), online.wallet())
+                    .anyMatch(record -> record.key().equals(key))) {
                 throw CommandException.badInput(
                         "the transaction "
                                 + spend.txid()
@@ -49,16 +50,18 @@ record Standing(Optional<Member> masternode, Optional<Coin> deposit, boolean awa
         }
         List<Coin> deposits =
                 held.entries().stream()
-                        .filter(entry -> entry.masternode().map(Member::publicKey).equals(Optional.of(key)))
+                        .filter(entry ->
+                                entry.masternode().map(Member::publicKey).equals(Optional.of(key)))
                         .map(Holdings.Entry::coin)
                         .toList();
         Optional<WalletCalls.NewestRegistration> newest =
                 online.client().callIfSupported(WalletCalls.registration(key));
         if (newest.isPresent()) {
-            return new Standing(
+            return new FinalRegistration(
                     newest.get().masternode(),
                     deposits.stream()
-                            .filter(coin -> newest.get().collateral().equals(Optional.of(coin.outpoint())))
+                            .filter(coin ->
+                                    newest.get().collateral().equals(Optional.of(coin.outpoint())))
                             .findFirst(),
                     newest.get().awaitsBlock());
         }
@@ -67,10 +70,10 @@ record Standing(Optional<Member> masternode, Optional<Coin> deposit, boolean awa
             throw CommandException.badInput(
                     "a change of this masternode awaits its block; nothing was sent. Repeat the command after the next block");
         }
-        return new Standing(registered(online, key), deposits.stream().findFirst(), false);
+        return new FinalRegistration(registered(online, key), deposits.stream().findFirst(), false);
     }
 
-    /** Follows a refusal that rests on this standing. */
+    /** Follows a refusal that rests on this registration. */
     String remark() {
         return awaitsBlock ? " (that change is final, and takes effect after the next block)" : "";
     }
@@ -90,7 +93,8 @@ record Standing(Optional<Member> masternode, Optional<Coin> deposit, boolean awa
 
     private static Stream<MembershipRecord> records(Transaction transaction, Wallet wallet) {
         return transaction.outputs().stream()
-                .flatMap(output -> MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
+                .flatMap(output ->
+                        MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
     }
 
     private static Optional<Member> registered(OnlineWallet online, PublicKey key)
