@@ -93,8 +93,8 @@ public final class Account {
     }
 
     /** Returns the totals, and the coins that are not spendable. */
-    public Balances balances() throws NodeException, InterruptedException {
-        return Balances.of(node, keys.keySet(), file.wallet().pending(), pace.now(), progress);
+    public WalletBalance balances() throws NodeException, InterruptedException {
+        return WalletBalance.of(node, keys.keySet(), file.wallet().pending(), pace.now(), progress);
     }
 
     /** Reads every coin into memory. A wallet that collects rewards soon has too many: use {@link #balances}. */

@@ -24,7 +24,7 @@ final class CoinSearch {
 
     /** Plans a payment from some coins. */
     interface Attempt<T> {
-        /** @throws WalletException for {@link WalletException.Reason#INSUFFICIENT_FUNDS} if it needs more coins */
+        /** Fails with {@link WalletException.Reason#INSUFFICIENT_FUNDS} if it needs more coins. */
         T with(List<Coin> coins) throws WalletException, NodeException, InterruptedException;
     }
 

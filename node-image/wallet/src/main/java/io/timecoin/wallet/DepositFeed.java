@@ -31,7 +31,7 @@ public record DepositFeed(ChainHistory chain) {
 
     /** Receives a long list of deposits in pages. */
     public interface Reader {
-        /** @param isLast whether the page reaches the end of the chain */
+        /** Takes a page; the last one reaches the end of the chain. */
         void read(Page page, boolean isLast) throws IOException;
     }
 

@@ -271,7 +271,7 @@ class AtMostOnceTest {
             assertThat(Arrays.stream(Holdings.State.values()).mapToLong(holdings::sum).sum())
                     .isEqualTo(node.unspent(handedOut));
             assertThat(holdings.sum(Holdings.State.LOCKED)).isEqualTo(collateral);
-            Balances balances = account().balances();
+            WalletBalance balances = account().balances();
             for (Holdings.State state : Holdings.State.values()) {
                 assertThat(balances.sum(state)).as("%s", state).isEqualTo(holdings.sum(state));
             }

@@ -75,7 +75,7 @@ final class RewardNode implements WalletNode {
 
     @Override
     public Optional<Summary> summary(Collection<Address> owners) {
-        long coins = rewards - spent.size();
+        long coins = (long) rewards - spent.size();
         return Optional.of(new Summary(coins, coins * REWARD, List.of())).filter(_ -> hasTotals);
     }
 

@@ -96,7 +96,7 @@ class RewardWalletTest {
                         Instant.EPOCH);
         file.update(wallet -> wallet.withPending(unsent));
 
-        Balances balances = account(node).balances();
+        WalletBalance balances = account(node).balances();
 
         assertThat(balances.coins()).isEqualTo(MILLION);
         assertThat(balances.sum(Holdings.State.PENDING)).isEqualTo(TIME);

@@ -18,13 +18,13 @@ import java.util.function.Consumer;
  * @param coins the number of coins in any state
  * @param total their sum
  */
-public record Balances(long coins, long total, Holdings unspendable) {
+public record WalletBalance(long coins, long total, Holdings unspendable) {
     /**
      * Asks a node for its totals. If it has none, every coin is listed and counted, but not kept.
      *
      * @param signed the pending transactions that spend from these addresses, which the node may not have
      */
-    public static Balances of(
+    public static WalletBalance of(
             WalletNode node,
             Collection<Address> owners,
             List<PendingSpend> signed,
@@ -49,7 +49,7 @@ public record Balances(long coins, long total, Holdings unspendable) {
             OutputScan.find(node, inputs)
                     .forEach(output -> held.put(output.coin().outpoint(), output));
         }
-        return new Balances(coins, total, Holdings.of(List.copyOf(held.values()), signed, now));
+        return new WalletBalance(coins, total, Holdings.of(List.copyOf(held.values()), signed, now));
     }
 
     private static WalletNode.Summary count(OutputScan scan)
