@@ -22,12 +22,6 @@ class LargeWalletTest {
     private static final String OTHER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     private static final long DAY = 86_400;
     private static final int REWARDS = 1_200;
-    private static final String SUMMARY =
-            """
-            {"height":9,"held":[],"held_complete":true,"addresses":[{"address":"%s",
-             "confirmed":{"amount":1,"coins":1},"spendable":{"amount":7000000,"coins":1000000},
-             "collateral":{"amount":0,"coins":0},"locked":{"amount":0,"coins":0}}]}
-            """;
 
     private final WalletShell shell;
 
@@ -168,7 +162,15 @@ class LargeWalletTest {
 
     @Test
     void aBalanceFromTheNodesTotalsListsNoCoin() {
-        shell.node().answer("getaddresssummary", SUMMARY.formatted(shell.address()));
+        shell.node()
+                .answer(
+                        "getaddresssummary",
+                        """
+                        {"height":9,"held":[],"held_complete":true,"addresses":[{"address":"%s",
+                         "confirmed":{"amount":1,"coins":1},"spendable":{"amount":7000000,"coins":1000000},
+                         "collateral":{"amount":0,"coins":0},"locked":{"amount":0,"coins":0}}]}
+                        """
+                                .formatted(shell.address()));
 
         assertThat(shell.run("wallet", "balance")).as(shell.err()).isZero();
 

@@ -25,10 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MasternodeCommandsTest {
 
     private static final int NEWCOMER = 9;
-    private static final String REGISTRATION =
-            """
-            {"awaits_block":true,"masternode":{"public_key":"%s","tier":"Free","reward_address":"%s","name":"mine"}}
-            """;
 
     private final Path folder;
     private final WalletShell shell;
@@ -150,7 +146,12 @@ class MasternodeCommandsTest {
         chain(3, 4, 1, 2, 3, 4, NEWCOMER);
         String changed = WithStubNode.LEGACY_ADDRESS;
         shell.node()
-                .answer("getregistration", REGISTRATION.formatted(key(NEWCOMER).toHex(), changed));
+                .answer(
+                        "getregistration",
+                        """
+                        {"awaits_block":true,"masternode":{"public_key":"%s","tier":"Free","reward_address":"%s","name":"mine"}}
+                        """
+                                .formatted(key(NEWCOMER).toHex(), changed));
 
         assertThat(join()).isEqualTo(2);
         assertThat(shell.err()).contains("already registered", "takes effect after the next block");

@@ -49,7 +49,8 @@ public record WalletBalance(long coins, long total, Holdings unspendable) {
             OutputScan.find(node, inputs)
                     .forEach(output -> held.put(output.coin().outpoint(), output));
         }
-        return new WalletBalance(coins, total, Holdings.of(List.copyOf(held.values()), signed, now));
+        return new WalletBalance(
+                coins, total, Holdings.of(List.copyOf(held.values()), signed, now));
     }
 
     private static WalletNode.Summary count(OutputScan scan)

@@ -11,8 +11,8 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
-import io.timecoin.wallet.Balances;
 import io.timecoin.wallet.Holdings;
+import io.timecoin.wallet.WalletBalance;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -38,7 +38,7 @@ final class Balance extends WalletSubcommand {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             boolean synced = online.sync().check();
             online.discoverUsedAddresses(0);
-            Balances balances = online.account().balances();
+            WalletBalance balances = online.account().balances();
             Holdings holdings = balances.unspendable();
             ObjectNode result = JsonNodeFactory.instance.objectNode();
             if (output.isForPerson(context.terminal())) {

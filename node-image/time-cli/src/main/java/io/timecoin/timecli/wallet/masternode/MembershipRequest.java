@@ -63,7 +63,7 @@ abstract class MembershipRequest extends WalletSubcommand {
 
     /** Decides on the change, or throws a {@link CommandException} before anything is paid. */
     interface Decision {
-        /** @param held the wallet's coins that are not spendable, among them its collateral */
+        /** Decides from the wallet's coins that are not spendable, among them its collateral. */
         Change decide(OnlineWallet online, Holdings held) throws RpcException, InterruptedException;
     }
 

@@ -12,13 +12,13 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.AddressScan;
-import io.timecoin.wallet.Balances;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Outbox;
 import io.timecoin.wallet.Pace;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Wallet;
+import io.timecoin.wallet.WalletBalance;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
@@ -143,9 +143,9 @@ public record OnlineWallet(
     }
 
     /** Returns what some addresses hold, without the keys that {@link #account} needs. */
-    public Balances balances(Collection<Address> owners, List<PendingSpend> signed)
+    public WalletBalance balances(Collection<Address> owners, List<PendingSpend> signed)
             throws NodeException, InterruptedException {
-        return Balances.of(node, owners, signed, context.clock().instant(), progress);
+        return WalletBalance.of(node, owners, signed, context.clock().instant(), progress);
     }
 
     public Outbox outbox() {
