@@ -36,6 +36,7 @@ public final class BenchCommand {
                 .addSubcommand(new BenchCpu(context))
                 .addSubcommand(new BenchFullBlock(context))
                 .addSubcommand(new BenchWallet(context))
+                .addSubcommand(new BenchAge(context))
                 .addSubcommand(new BenchGrowth(context))
                 .addSubcommand(new BenchScale(context))
                 .addSubcommand(new BenchWan(context));

@@ -1,6 +1,7 @@
 package io.timecoin.bench;
 
 import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.bench.harness.ForgeChain;
 import io.timecoin.bench.harness.Subprocess;
 import io.timecoin.bench.harness.UnsupervisedNetwork;
 import io.timecoin.bench.metrics.NodeBenchMetrics;
@@ -76,7 +77,7 @@ final class BenchNode extends Benchmark {
         Image image = sandbox.image(IMAGE);
         context.terminal().printErr("writing a chain of " + blocks + " blocks");
         Path chain = Files.createDirectory(folder.resolve("chain"));
-        Subprocess.run(Subprocess.command(context, ForgeChain.class, chain, blocks));
+        Subprocess.run(Subprocess.command(context, ForgeChain.class, chain, blocks, ForgeChain.Signatures.ALL));
         for (int i = 1; i <= count; i++) {
             announce(i, count);
             for (Part part : parts) {

@@ -2,6 +2,7 @@ package io.timecoin.bench;
 
 import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.metrics.BenchMetric;
+import io.timecoin.bench.metrics.Cost;
 import io.timecoin.bench.metrics.MetricTarget;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
@@ -42,9 +43,9 @@ final class BenchWallet extends Benchmark {
         }
         try {
             sandbox.up();
-            Map<String, WalletRound.Cost> small =
+            Map<String, Cost> small =
                     new WalletRound(sandbox, coins / FRACTION, addresses / FRACTION).run();
-            Map<String, WalletRound.Cost> full = new WalletRound(sandbox, coins, addresses).run();
+            Map<String, Cost> full = new WalletRound(sandbox, coins, addresses).run();
             small.forEach((command, cost) ->
                     add(command, cost, Objects.requireNonNull(full.get(command))));
         } finally {
@@ -52,7 +53,7 @@ final class BenchWallet extends Benchmark {
         }
     }
 
-    private void add(String command, WalletRound.Cost small, WalletRound.Cost full) {
+    private void add(String command, Cost small, Cost full) {
         add(command + ", time", "s", small.seconds(), full.seconds());
         if (small.megabytes() > 0) {
             add(command + ", peak memory", "MB", small.megabytes(), full.megabytes());

@@ -45,6 +45,15 @@ abstract class Benchmark implements Callable<Integer> {
     /** Checks the options first, then takes the samples. */
     abstract void measure(BenchSandbox sandbox) throws Exception;
 
+    boolean hasResults() {
+        return !samples.results().isEmpty();
+    }
+
+    /** Prints the results so far. */
+    void print(Format chosen) {
+        samples.print(chosen, context.terminal());
+    }
+
     @Override
     public final Integer call() throws Exception {
         try (BenchSandbox sandbox = BenchSandbox.of(context)) {
@@ -52,12 +61,12 @@ abstract class Benchmark implements Callable<Integer> {
         } catch (Exception e) {
             // A late failure, such as a missed deadline at the largest size, must not lose an
             // hour's figures.
-            if (!samples.results().isEmpty()) {
-                samples.print(format, context.terminal());
+            if (hasResults()) {
+                print(format);
             }
             throw e;
         }
-        samples.print(format, context.terminal());
+        print(format);
         return ExitCode.OK.number();
     }
 

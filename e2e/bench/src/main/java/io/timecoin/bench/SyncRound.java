@@ -1,5 +1,6 @@
 package io.timecoin.bench;
 
+import io.timecoin.bench.harness.ForgeChain;
 import io.timecoin.bench.harness.NodeVariant;
 import io.timecoin.bench.harness.UnsupervisedNodes;
 import io.timecoin.bench.metrics.NodeBenchMetrics;
@@ -35,11 +36,11 @@ record SyncRound(CliContext context, Image image, Path folder, int blocks, Sampl
         PortBlock ports = PortBlock.anyFree(2);
         try (UnsupervisedNodes nodes = new UnsupervisedNodes(context, folder);
                 NodeClient client = new NodeClient(context.clock())) {
-            nodes.start(NodeVariant.of(image), "member", ports.p2p(0), ports.rpc(0), List.of());
+            nodes.start(NodeVariant.of(image), ForgeChain.MEMBER, ports.p2p(0), ports.rpc(0), List.of());
             Process fetching =
                     nodes.start(
                             NodeVariant.of(image),
-                            "observer",
+                            ForgeChain.OBSERVER,
                             ports.p2p(1),
                             ports.rpc(1),
                             List.of(ports.p2p(0)));
@@ -53,7 +54,7 @@ record SyncRound(CliContext context, Image image, Path folder, int blocks, Sampl
             ProcessStats.residentMegabytes(fetching.toHandle())
                     .ifPresent(size -> samples.add(NodeBenchMetrics.MEMORY, size));
         } finally {
-            StateFiles.deleteTree(folder.resolve("observer"));
+            StateFiles.deleteTree(folder.resolve(ForgeChain.OBSERVER));
         }
     }
 

@@ -5,8 +5,7 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.bench.harness.BenchSandbox;
-import io.timecoin.bench.metrics.ProcessStats;
-import io.timecoin.bench.metrics.Samples;
+import io.timecoin.bench.metrics.Cost;
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
@@ -48,9 +47,6 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final String PASSPHRASE = "only for a benchmark";
     private static final JsonMapper JSON = new JsonMapper();
-
-    /** A command's time and peak resident memory, which is 0 if the system does not report it. */
-    record Cost(double seconds, double megabytes) {}
 
     /** The cost of each command, by its name. */
     Map<String, Cost> run() throws Exception {
@@ -140,26 +136,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
                         .redirectOutput(file("output").toFile());
         command.environment().put("TIME_WALLET", file("wallet").toString());
         command.environment().put("TIME_WALLET_PASSPHRASE", PASSPHRASE);
-        long start = System.nanoTime();
-        Process process = command.start();
-        double peak = 0;
-        while (!process.waitFor(POLL)) {
-            try {
-                peak =
-                        Math.max(
-                                peak,
-                                ProcessStats.residentMegabytes(process.toHandle()).orElse(0.0));
-            } catch (IOException e) {
-                // The /proc entry disappears when the process exits.
-                if (!process.waitFor(Duration.ofSeconds(1))) {
-                    throw e;
-                }
-            }
-        }
-        if (process.exitValue() != 0) {
-            throw CommandException.failed("benchmark aborted: " + name + " failed");
-        }
-        return new Cost(Samples.secondsSince(start), peak);
+        return Cost.ofCommand(name, command);
     }
 
     /** Reads the output of the last {@code wallet balance}. */

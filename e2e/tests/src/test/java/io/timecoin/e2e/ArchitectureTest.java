@@ -85,6 +85,7 @@ class ArchitectureTest {
                                     CLI_SUPPORT,
                                     ROLLOUT,
                                     PLATFORM,
+                                    CONSOLE,
                                     TIMENET,
                                     SIMULATOR)),
                     entry(

@@ -37,9 +37,16 @@ public final class UnsupervisedNodes implements AutoCloseable {
      */
     public Process start(NodeVariant variant, String name, int p2p, int rpc, List<Integer> peers)
             throws IOException {
-        Path configuration = folder.resolve(name + ".yaml");
+        configure(name, p2p, rpc, peers);
+        Process process = command(variant, name, "run").redirectOutput(log(name).toFile()).start();
+        processes.add(process);
+        return process;
+    }
+
+    /** Writes a node's configuration; see {@link #start}. */
+    public void configure(String name, int p2p, int rpc, List<Integer> peers) {
         StateFiles.writeText(
-                configuration,
+                configuration(name),
                 """
                 name: %s
                 network: Testnet
@@ -60,28 +67,29 @@ public final class UnsupervisedNodes implements AutoCloseable {
                                 peers.stream()
                                         .map("{address: \"127.0.0.1:%d\"}"::formatted)
                                         .toList()));
+    }
+
+    /** Prepares a {@code time-node} command of a configured node, whose output is added to the node's log. */
+    public ProcessBuilder command(NodeVariant variant, String name, String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--config", configuration(name).toString()));
         ProcessBuilder builder =
-                new ProcessBuilder(
-                                variant.image()
-                                        .command(
-                                                context.java(),
-                                                List.of(
-                                                        "run",
-                                                        "--config",
-                                                        configuration.toString())))
+                new ProcessBuilder(variant.image().command(context.java(), arguments))
                         .directory(folder.toFile())
                         .redirectInput(new File("/dev/null"))
                         .redirectErrorStream(true)
-                        .redirectOutput(log(name).toFile());
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
         builder.environment().putAll(variant.image().environment());
         builder.environment().putAll(variant.environment());
-        Process process = builder.start();
-        processes.add(process);
-        return process;
+        return builder;
+    }
+
+    private Path configuration(String name) {
+        return folder.resolve(name + ".yaml");
     }
 
     /** Returns the path of a node's RPC cookie. */
-    Path cookie(String name) {
+    public Path cookie(String name) {
         return folder.resolve(name).resolve("rpc.cookie");
     }
 

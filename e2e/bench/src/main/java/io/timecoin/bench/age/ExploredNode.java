@@ -1,0 +1,37 @@
+package io.timecoin.bench.age;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.timecoin.api.NodeAccess;
+import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.RefusedException;
+import io.timecoin.console.network.WatchedNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Shows the console one node that no operator manages, which is all that its explorer needs. */
+record ExploredNode(String name, NodeAccess access) implements WatchedNetwork {
+    @Override
+    public TimeNetwork resource() {
+        TimeNetwork network = new TimeNetwork();
+        network.setMetadata(new ObjectMetaBuilder().withName("bench").build());
+        return network;
+    }
+
+    @Override
+    public List<String> events() {
+        return List.of();
+    }
+
+    @Override
+    public SortedMap<String, NodeAccess> nodes() {
+        return new TreeMap<>(Map.of(name, access));
+    }
+
+    @Override
+    public void change(NetworkChange change) throws RefusedException {
+        throw new RefusedException("the network of a benchmark has no rollouts");
+    }
+}
