@@ -50,6 +50,19 @@ class NodeReportsTest {
     }
 
     @Test
+    void aNodeThatRebuildsIsDownWithItsProgress() {
+        scenario.network.breakHost("gold-0", true);
+        scenario.run(Duration.ofMinutes(1));
+
+        Decision decision = decideWhere("gold-0", new Health.Starting("35 % of the rebuild"));
+
+        assertThat(UnhealthyConditions.of(decision.status()))
+                .extracting(Condition::getType, Condition::getMessage)
+                .contains(tuple("Degraded", "down: gold-0 (starting: 35 % of the rebuild)"));
+        assertThat(decision.events()).as("progress is no news").isEmpty();
+    }
+
+    @Test
     void aNodeAtTheHeadOfAHaltedChainIsNotSyncing() throws IOException {
         String unready = "{'readiness': {'ready': false, 'reason': 'lacks peers'}}";
         assertThat(state(decideWhere("gold-0", unready).status(), "gold-0"))
@@ -109,12 +122,16 @@ class NodeReportsTest {
 
     /** The decision if this masternode's status had these fields, given as JSON with single quotes. */
     private Decision decideWhere(String name, String fields) throws IOException {
-        Observation seen = scenario.network.observe();
-        Masternode one = scenario.network.observe(name);
-        Health.Answered answer = (Health.Answered) one.health();
+        Health.Answered answer = (Health.Answered) scenario.network.observe(name).health();
         JsonMapper json = new JsonMapper();
         ObjectNode status = (ObjectNode) StatusCodec.toTree(answer.status());
         status.setAll((ObjectNode) json.readTree(fields.replace('\'', '"')));
+        return decideWhere(name, Health.fromResponse(status.toString(), answer.takenAt(), answer.instance()));
+    }
+
+    private Decision decideWhere(String name, Health health) {
+        Observation seen = scenario.network.observe();
+        Masternode one = scenario.network.observe(name);
         Masternode changed =
                 new Masternode(
                         name,
@@ -125,8 +142,7 @@ class NodeReportsTest {
                         one.container(),
                         one.ready(),
                         one.zone(),
-                        Health.fromResponse(
-                                status.toString(), answer.takenAt(), answer.instance()));
+                        health);
         List<Masternode> all =
                 seen.masternodes().stream()
                         .map(other -> other.name().equals(name) ? changed : other)
