@@ -43,6 +43,13 @@ final class BenchMoney extends Benchmark {
             description = "Use the settings for busy nodes, from " + BenchSandbox.BUSY + ".")
     private boolean busy;
 
+    @Option(
+            names = "--rotate",
+            description =
+                    "Measure the defaults, the busy settings and the program of --beside in each round, in"
+                            + " rotating order. Needs at least " + RotatingComparison.MIN_ROUNDS + " rounds.")
+    private boolean rotate;
+
     BenchMoney(CliContext context) {
         super(context);
     }
@@ -56,16 +63,27 @@ final class BenchMoney extends Benchmark {
         if (beside.isPresent() && rounds == 0) {
             throw CommandException.badInput("--beside needs rounds: --rounds must be 1 or more");
         }
+        if (rotate && (busy || beside.isEmpty() || rounds < RotatingComparison.MIN_ROUNDS)) {
+            throw CommandException.badInput(
+                    "--rotate needs --beside and at least %d rounds, and replaces --busy"
+                            .formatted(RotatingComparison.MIN_ROUNDS));
+        }
 
         Optional<ComparisonRound> peer =
                 beside.map(program -> new ComparisonRound(program, samples));
         Image image = sandbox.image(IMAGE);
         for (int i = 1; i <= rounds; i++) {
             announce(i, rounds);
-            new PaymentRound(sandbox, samples, busy ? BenchSandbox.BUSY : BenchSandbox.DEFAULT)
-                    .run(i == rounds);
-            if (peer.isPresent()) {
-                peer.get().run();
+            boolean isLast = i == rounds;
+            RotatingComparison.Payments payments =
+                    (manifest, into) -> new PaymentRound(sandbox, into, manifest).run(isLast);
+            if (rotate) {
+                new RotatingComparison(payments, beside.orElseThrow(), samples).run(i);
+            } else {
+                payments.measure(busy ? BenchSandbox.BUSY : BenchSandbox.DEFAULT, samples);
+                if (peer.isPresent()) {
+                    peer.get().run();
+                }
             }
         }
         for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {

@@ -28,11 +28,16 @@ record ComparisonRound(Path program, Samples samples) {
 
     /** Runs the program. A {@link PaymentRound} with the same samples must have run before. */
     void run() throws IOException, InterruptedException {
+        addResult(runProgram());
+    }
+
+    /** Returns the program's last line. */
+    String runProgram() throws IOException, InterruptedException {
         List<String> lines =
                 Subprocess.run(List.of(program.toAbsolutePath().toString())).stream()
                         .filter(line -> !line.isBlank())
                         .toList();
-        addResult(lines.isEmpty() ? "" : lines.getLast());
+        return lines.isEmpty() ? "" : lines.getLast();
     }
 
     void addResult(String line) {

@@ -97,6 +97,8 @@ public final class PaymentBenchMetrics {
     public static final BenchMetric LATENCY_RATIO =
             new BenchMetric("median finality / baseline", TIMES, atMost(1))
                     .withJsonName("finality, median, of the peer's in the same round");
+    public static final BenchMetric BUSY_RATIO =
+            new BenchMetric("peak throughput, busy / defaults", TIMES, none());
 
     private PaymentBenchMetrics() {}
 }

@@ -63,6 +63,14 @@ public final class Samples {
         many.forEach(sample -> add(measure, sample));
     }
 
+    /** Adds all samples of another collection, with a prefix before the names of their metrics. */
+    public void addAll(String prefix, Samples other) {
+        other.samples.forEach((measure, values) ->
+                addAll(
+                        new BenchMetric(prefix + measure.title(), measure.unit(), measure.target(), prefix + measure.jsonName()),
+                        values));
+    }
+
     /** Returns the latest sample of a metric, which must have one. */
     public double last(BenchMetric measure) {
         return Optional.ofNullable(samples.get(measure)).orElseThrow().getLast();
