@@ -36,7 +36,8 @@ final class BenchAge extends Benchmark {
 
     @Option(
             names = "--blocks",
-            description = "Blocks of the longer chain, each with four reward coins. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Blocks of the longer chain, each with four reward coins. Default: ${DEFAULT-VALUE}.")
     private int blocks = 100_000;
 
     @Option(

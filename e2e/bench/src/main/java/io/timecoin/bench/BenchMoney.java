@@ -47,7 +47,9 @@ final class BenchMoney extends Benchmark {
             names = "--rotate",
             description =
                     "Measure the defaults, the busy settings and the program of --beside in each round, in"
-                            + " rotating order. Needs at least " + RotatingComparison.MIN_ROUNDS + " rounds.")
+                            + " rotating order. Needs at least "
+                            + RotatingComparison.MIN_ROUNDS
+                            + " rounds.")
     private boolean rotate;
 
     BenchMoney(CliContext context) {

@@ -77,7 +77,9 @@ final class BenchNode extends Benchmark {
         Image image = sandbox.image(IMAGE);
         context.terminal().printErr("writing a chain of " + blocks + " blocks");
         Path chain = Files.createDirectory(folder.resolve("chain"));
-        Subprocess.run(Subprocess.command(context, ForgeChain.class, chain, blocks, ForgeChain.Signatures.ALL));
+        Subprocess.run(
+                Subprocess.command(
+                        context, ForgeChain.class, chain, blocks, ForgeChain.Signatures.ALL));
         for (int i = 1; i <= count; i++) {
             announce(i, count);
             for (Part part : parts) {

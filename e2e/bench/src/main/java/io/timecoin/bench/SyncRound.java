@@ -36,7 +36,12 @@ record SyncRound(CliContext context, Image image, Path folder, int blocks, Sampl
         PortBlock ports = PortBlock.anyFree(2);
         try (UnsupervisedNodes nodes = new UnsupervisedNodes(context, folder);
                 NodeClient client = new NodeClient(context.clock())) {
-            nodes.start(NodeVariant.of(image), ForgeChain.MEMBER, ports.p2p(0), ports.rpc(0), List.of());
+            nodes.start(
+                    NodeVariant.of(image),
+                    ForgeChain.MEMBER,
+                    ports.p2p(0),
+                    ports.rpc(0),
+                    List.of());
             Process fetching =
                     nodes.start(
                             NodeVariant.of(image),

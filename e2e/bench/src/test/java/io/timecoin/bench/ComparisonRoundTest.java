@@ -62,7 +62,11 @@ class ComparisonRoundTest {
         RotatingComparison.Payments payments =
                 (manifest, into) -> {
                     boolean isBusy = manifest.equals(BenchSandbox.BUSY);
-                    Files.writeString(order, isBusy ? "busy " : "defaults ", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    Files.writeString(
+                            order,
+                            isBusy ? "busy " : "defaults ",
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.APPEND);
                     into.add(PaymentBenchMetrics.SUSTAINED, isBusy ? 1_500 : defaultRates.next());
                     into.add(PaymentBenchMetrics.FINALITY_MEDIAN, 10);
                 };

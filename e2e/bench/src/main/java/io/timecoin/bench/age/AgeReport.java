@@ -22,7 +22,16 @@ public record AgeReport(
     private static final double MAX_SEND_RATIO = 2;
 
     private static final List<String> HEADER =
-            List.of("STEP", "TIME (s)", "CPU (s)", "MEMORY (MB)", "DISK (MB)", "GROWTH", "CPU A BLOCK", "AT MOST", "HOLDS");
+            List.of(
+                    "STEP",
+                    "TIME (s)",
+                    "CPU (s)",
+                    "MEMORY (MB)",
+                    "DISK (MB)",
+                    "GROWTH",
+                    "CPU A BLOCK",
+                    "AT MOST",
+                    "HOLDS");
 
     /**
      * One measurement at both lengths.
@@ -42,7 +51,10 @@ public record AgeReport(
 
     /** Reports the measurements that were taken at both lengths. */
     public static AgeReport of(
-            int smallBlocks, Map<AgeMeasure, Cost> small, int largeBlocks, Map<AgeMeasure, Cost> large) {
+            int smallBlocks,
+            Map<AgeMeasure, Cost> small,
+            int largeBlocks,
+            Map<AgeMeasure, Cost> large) {
         List<Row> rows = new ArrayList<>();
         for (AgeMeasure measure : AgeMeasure.values()) {
             Cost before = small.get(measure);
@@ -54,7 +66,9 @@ public record AgeReport(
                                 before,
                                 after,
                                 after.seconds() / before.seconds(),
-                                1e3 * (after.cpuSeconds() - before.cpuSeconds()) / (largeBlocks - smallBlocks),
+                                1e3
+                                        * (after.cpuSeconds() - before.cpuSeconds())
+                                        / (largeBlocks - smallBlocks),
                                 measure.allowed.text(),
                                 Growth.between(before, after).compareTo(measure.allowed) <= 0));
             }
@@ -65,7 +79,8 @@ public record AgeReport(
     /** Returns the report as text. */
     public List<String> lines() {
         String title =
-                String.format(Locale.ROOT, 
+                String.format(
+                        Locale.ROOT,
                         "%,d → %,d blocks, with %,d → %,d reward coins on one address",
                         smallBlocks,
                         largeBlocks,
@@ -83,9 +98,13 @@ public record AgeReport(
                 both(row, "%.3f", Cost::seconds),
                 both(row, "%.2f", Cost::cpuSeconds),
                 row.large().megabytes() > 0 ? both(row, "%.0f", Cost::megabytes) : "-",
-                row.large().diskBytes() > 0 ? both(row, "%.1f", cost -> cost.diskBytes() / 1e6) : "-",
+                row.large().diskBytes() > 0
+                        ? both(row, "%.1f", cost -> cost.diskBytes() / 1e6)
+                        : "-",
                 String.format(Locale.ROOT, "%.1f×", row.growth()),
-                row.atMost().equals(Growth.LINEAR.text()) ? String.format(Locale.ROOT, "%.3f ms", row.cpuMillisPerBlock()) : "-",
+                row.atMost().equals(Growth.LINEAR.text())
+                        ? String.format(Locale.ROOT, "%.3f ms", row.cpuMillisPerBlock())
+                        : "-",
                 row.atMost(),
                 row.holds() ? "yes" : "NO");
     }
@@ -94,7 +113,8 @@ public record AgeReport(
         return seconds(AgeMeasure.SEND)
                 .flatMap(large -> seconds(AgeMeasure.SMALL_SEND).map(small -> large / small))
                 .map(ratio ->
-                        String.format(Locale.ROOT, 
+                        String.format(
+                                Locale.ROOT,
                                 "send takes %.2f times as long as from %d coins; at most %.0f holds: %s",
                                 ratio,
                                 ForgeChain.SMALL_WALLET_COINS,

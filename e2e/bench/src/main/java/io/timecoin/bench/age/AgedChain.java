@@ -28,7 +28,11 @@ import java.util.function.Predicate;
  * @param costs receives each measurement as soon as it is taken
  */
 public record AgedChain(
-        BenchSandbox sandbox, Image image, int blocks, Set<AgeStep> steps, Map<AgeMeasure, Cost> costs) {
+        BenchSandbox sandbox,
+        Image image,
+        int blocks,
+        Set<AgeStep> steps,
+        Map<AgeMeasure, Cost> costs) {
     /** The time that a step may take: this much, and {@link #PATIENCE_PER_BLOCK}. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -43,8 +47,11 @@ public record AgedChain(
                 steps.stream().anyMatch(AgeStep::verifiesSignatures)
                         ? ForgeChain.Signatures.ALL
                         : ForgeChain.Signatures.NEWEST;
-        Subprocess.run(Subprocess.command(sandbox.context(), ForgeChain.class, folder(), blocks, signatures));
-        // First, because the voters must decide a block for each slot that has passed since the forging.
+        Subprocess.run(
+                Subprocess.command(
+                        sandbox.context(), ForgeChain.class, folder(), blocks, signatures));
+        // First, because the voters must decide a block for each slot that has passed since the
+        // forging.
         if (steps.stream().anyMatch(AgeStep::needsVoters)) {
             ClientCosts.measure(this);
         }
@@ -70,7 +77,12 @@ public record AgedChain(
     }
 
     /** Polls the node in this slot until its status fulfils the condition. */
-    void await(Process node, PortBlock ports, int slot, Duration interval, Predicate<NodeStatus> condition) {
+    void await(
+            Process node,
+            PortBlock ports,
+            int slot,
+            Duration interval,
+            Predicate<NodeStatus> condition) {
         try (NodeClient client = new NodeClient(sandbox.context().clock())) {
             boolean ended =
                     Poller.until(
@@ -78,14 +90,18 @@ public record AgedChain(
                             interval,
                             () ->
                                     !node.isAlive()
-                                            || (client.health(ports.rpcUri(slot), "") instanceof Health.Answered answer
+                                            || (client.health(ports.rpcUri(slot), "")
+                                                            instanceof Health.Answered answer
                                                     && condition.test(answer.status())));
             if (!node.isAlive()) {
-                throw CommandException.failed("benchmark aborted: a node exited with code " + node.exitValue());
+                throw CommandException.failed(
+                        "benchmark aborted: a node exited with code " + node.exitValue());
             }
             if (!ended) {
                 throw CommandException.failed(
-                        "benchmark aborted: a node did not catch up within " + patience().toSeconds() + " s");
+                        "benchmark aborted: a node did not catch up within "
+                                + patience().toSeconds()
+                                + " s");
             }
         }
     }

@@ -46,8 +46,20 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
         }
         if (isSelected(AgeStep.SNAPSHOT)) {
             Path file = place("snapshot");
-            run(AgeMeasure.SNAPSHOT_EXPORT, ForgeChain.MEMBER, file, "snapshot", "export", file.toString());
-            run(AgeMeasure.SNAPSHOT_IMPORT, ForgeChain.OBSERVER, observer, "snapshot", "import", file.toString());
+            run(
+                    AgeMeasure.SNAPSHOT_EXPORT,
+                    ForgeChain.MEMBER,
+                    file,
+                    "snapshot",
+                    "export",
+                    file.toString());
+            run(
+                    AgeMeasure.SNAPSHOT_IMPORT,
+                    ForgeChain.OBSERVER,
+                    observer,
+                    "snapshot",
+                    "import",
+                    file.toString());
         }
         if (isSelected(AgeStep.REBUILD)) {
             run(AgeMeasure.REBUILD, ForgeChain.MEMBER, place(ForgeChain.MEMBER), "rebuild");
@@ -67,7 +79,9 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
     }
 
     private Process startMember(UnsupervisedNodes nodes) throws IOException {
-        Process member = nodes.start(chain.variant(), ForgeChain.MEMBER, ports.p2p(0), ports.rpc(0), List.of());
+        Process member =
+                nodes.start(
+                        chain.variant(), ForgeChain.MEMBER, ports.p2p(0), ports.rpc(0), List.of());
         chain.await(member, ports, 0, START_POLL_INTERVAL, _ -> true);
         return member;
     }
@@ -79,8 +93,18 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
             startMember(nodes);
             long start = System.nanoTime();
             Process observer =
-                    nodes.start(chain.variant(), ForgeChain.OBSERVER, ports.p2p(1), ports.rpc(1), List.of(ports.p2p(0)));
-            chain.await(observer, ports, 1, SYNC_POLL_INTERVAL, status -> status.chain().height() >= chain.blocks());
+                    nodes.start(
+                            chain.variant(),
+                            ForgeChain.OBSERVER,
+                            ports.p2p(1),
+                            ports.rpc(1),
+                            List.of(ports.p2p(0)));
+            chain.await(
+                    observer,
+                    ports,
+                    1,
+                    SYNC_POLL_INTERVAL,
+                    status -> status.chain().height() >= chain.blocks());
             cost = Cost.soFar(observer.toHandle(), start);
         }
         add(AgeMeasure.SYNC, cost, place(ForgeChain.OBSERVER));
@@ -93,7 +117,10 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
         chain.announce(measure.title);
         try (UnsupervisedNodes nodes = nodes()) {
             nodes.configure(node, ports.p2p(0), ports.rpc(0), List.of());
-            add(measure, Cost.ofCommand(measure.title, nodes.command(chain.variant(), node, arguments)), result);
+            add(
+                    measure,
+                    Cost.ofCommand(measure.title, nodes.command(chain.variant(), node, arguments)),
+                    result);
         }
     }
 

@@ -67,7 +67,11 @@ public final class Samples {
     public void addAll(String prefix, Samples other) {
         other.samples.forEach((measure, values) ->
                 addAll(
-                        new BenchMetric(prefix + measure.title(), measure.unit(), measure.target(), prefix + measure.jsonName()),
+                        new BenchMetric(
+                                prefix + measure.title(),
+                                measure.unit(),
+                                measure.target(),
+                                prefix + measure.jsonName()),
                         values));
     }
 

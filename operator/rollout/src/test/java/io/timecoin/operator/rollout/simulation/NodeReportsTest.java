@@ -126,7 +126,8 @@ class NodeReportsTest {
         JsonMapper json = new JsonMapper();
         ObjectNode status = (ObjectNode) StatusCodec.toTree(answer.status());
         status.setAll((ObjectNode) json.readTree(fields.replace('\'', '"')));
-        return decideWhere(name, Health.fromResponse(status.toString(), answer.takenAt(), answer.instance()));
+        return decideWhere(
+                name, Health.fromResponse(status.toString(), answer.takenAt(), answer.instance()));
     }
 
     private Decision decideWhere(String name, Health health) {
