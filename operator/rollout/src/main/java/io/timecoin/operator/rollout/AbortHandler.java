@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /** Acts on the annotation that aborts a rollout (rollout-reference.md, Abort a rollout). */
 final class AbortHandler {
-    private static final String CAUSE = "aborted by the annotation " + AbortAnnotation.ANNOTATION;
+    /** The console and {@code timenet rollback} set the annotation too, so naming it would puzzle their users. */
+    private static final String CAUSE = "aborted on request";
 
     private AbortHandler() {}
 

@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ final class StatusEvents {
         TimeNetworkStatus previous = context.input().previous();
         List<RolloutEvent> events = new ArrayList<>();
         ofHibernation(context, previous, next).ifPresent(events::add);
+        ofPause(context, previous, next).ifPresent(events::add);
         events.addAll(ofSeats(context.network(), previous));
         if (next.hibernation() == null
                 && lacksQuorum(next) != lacksQuorum(previous)
@@ -57,6 +59,19 @@ final class StatusEvents {
             }
         }
         return events.stream();
+    }
+
+    private static Optional<RolloutEvent> ofPause(
+            ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
+        if (!RolloutPause.isManual(previous) && RolloutPause.isManual(next)) {
+            return Optional.of(
+                    new RolloutEvent(
+                            EventReason.ROLLOUT_SUSPENDED,
+                            "the rollout is paused on request; set spec.rollout.paused to false to resume it"));
+        }
+        return RolloutPause.isManual(previous) && !context.input().spec().rollout().paused()
+                ? Optional.of(new RolloutEvent(EventReason.ROLLOUT_RESUMED, "the pause has ended"))
+                : Optional.empty();
     }
 
     private static List<RolloutEvent> ofSeats(Network network, TimeNetworkStatus previous) {

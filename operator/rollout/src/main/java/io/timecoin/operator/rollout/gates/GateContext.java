@@ -167,7 +167,7 @@ public record GateContext(
     }
 
     private static Verdict noResponse(Masternode masternode) {
-        return Verdict.unknown(masternode.name() + " does not answer");
+        return Verdict.unknown(Silence.of(masternode.name()));
     }
 
     /** A check of one masternode's status. */

@@ -127,7 +127,7 @@ final class VersionGate implements Gate {
                         : "";
         return context.network().liveness(masternode) == NodeLiveness.DOWN
                 ? new Verdict.Fail(
-                        name + " does not answer, and no masternode is connected with it" + doubt,
+                        Silence.confirmedByPeers(name) + doubt,
                         false,
                         foreign)
                 : new Verdict.Unknown(

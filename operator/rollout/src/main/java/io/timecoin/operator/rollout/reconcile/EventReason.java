@@ -22,6 +22,10 @@ public enum EventReason {
     ROLLOUT_PROMOTED("RolloutPromoted", false),
     /** The annotation that promotes names another revision. */
     PROMOTION_IGNORED("PromotionIgnored", true),
+    /** A user paused the rollout. */
+    ROLLOUT_SUSPENDED("RolloutSuspended", false),
+    /** A user resumed the rollout. */
+    ROLLOUT_RESUMED("RolloutResumed", false),
     /** A user aborted the rollout, and it returns to the stable revision. */
     ROLLOUT_ABORTED("RolloutAborted", false),
     /** The annotation that aborts names another revision, or there is no way back. */

@@ -46,7 +46,7 @@ class AbortTest {
         assertThat(scenario.network.starts("gold-0")).isEqualTo(1);
         assertThat(FailureTest.condition(scenario, "Stalled").getMessage())
                 .isEqualTo(
-                        "the change of masternodes[free].env.TIME_LOG_LEVEL was aborted by the annotation time-coin.io/abort;"
+                        "the change of masternodes[free].env.TIME_LOG_LEVEL was aborted on request;"
                                 + " the spec still holds the change: correct or revert it");
     }
 

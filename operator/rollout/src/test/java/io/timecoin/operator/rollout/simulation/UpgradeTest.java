@@ -260,6 +260,8 @@ class UpgradeTest {
         scenario.apply(going, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
 
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_SUSPENDED)).hasSize(1);
+        assertThat(scenario.eventMessages(EventReason.ROLLOUT_RESUMED)).hasSize(1);
     }
 
     @Test

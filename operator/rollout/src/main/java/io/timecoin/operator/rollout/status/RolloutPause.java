@@ -1,0 +1,22 @@
+package io.timecoin.operator.rollout.status;
+
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+
+/** Tells the two meanings of the reason {@code Paused} apart: a user's request, and a failure under {@code onFailure: Pause}. */
+public final class RolloutPause {
+    private RolloutPause() {}
+
+    /** Whether a rollout, begun or due, waits for {@code spec.rollout.paused} to become false. */
+    public static boolean isManual(TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        return status.phase() == Phase.PAUSED
+                && (rollout == null || rollout.step() != RolloutStep.PAUSED)
+                && ConditionType.ROLLOUT_COMPLETE
+                        .findIn(status)
+                        .filter(ConditionReason.PAUSED::matches)
+                        .isPresent();
+    }
+}
