@@ -63,6 +63,7 @@ abstract class ConsoleScenarios {
             assertThat(page.locator("h1")).hasText("Block " + newest.height());
             assertThat(page.locator("#hash")).hasText(newest.hash());
             assertThat(page.locator("#signers")).containsText("gold-0");
+            assertThat(page.locator(".brand")).hasText("TIME Coin testnet");
 
             follow(page, "Charts");
             assertThat(page.locator("canvas")).hasCount(7);
@@ -117,10 +118,11 @@ abstract class ConsoleScenarios {
             timenet.run("stop", "free-0").succeeded();
 
             Locator row = page.locator("tr", new Page.LocatorOptions().setHasText("free-0"));
-            assertThat(row).containsText("connection refused");
+            assertThat(row).containsText("stopped");
+            assertThat(page.locator("#command")).hasText("timenet start free-0 -n testnet");
             assertThat(page.locator(".verdict")).containsText("free-0");
             follow(page, "Connections");
-            assertThat(page.locator("#missing")).containsText("free-0 does not answer");
+            assertThat(page.locator("#missing")).containsText("free-0 is stopped");
             assertShows(page, "#established", () -> connections().established());
 
             timenet.run("start", "free-0").succeeded();
@@ -139,6 +141,9 @@ abstract class ConsoleScenarios {
             page.locator("#pause").click();
             assertThat(page.locator("#resume")).isVisible();
             assertThat(network.desired().orElseThrow().getSpec().rollout().paused()).isTrue();
+            assertThat(page.locator("#step")).hasText("Paused");
+            assertThat(page.locator(".verdict h1")).containsText("is paused");
+            assertThat(page.locator(".gates")).hasCount(0);
             page.locator("#resume").click();
             assertThat(page.locator(".node.good").first()).isVisible();
             assertThat(page.locator(".gates .waits").first()).isVisible();
@@ -155,6 +160,8 @@ abstract class ConsoleScenarios {
 
             RolloutStatus failed = Objects.requireNonNull(status().rollout());
             assertThat(page.locator("#step")).hasText("RolledBack");
+            assertThat(page.locator("#image")).hasText("time-node:1.5.1");
+            assertThat(page.locator("#pause")).isDisabled();
             assertThat(page.locator(".node.failed"))
                     .containsText(Objects.requireNonNull(failed.failure()));
             assertThat(page.locator("#history tbody tr").first()).containsText("RolledBack");

@@ -105,6 +105,60 @@ class ConsoleTest {
                         assertThat(why).isEqualTo("gold-01 does not answer: connection refused"));
     }
 
+    @Test
+    void aStoppedMasternodeIsShownAsStoppedWithTheCommandThatStartsIt() throws IOException {
+        network.stop("gold-01");
+        network.stopped.add("gold-01");
+
+        assertThat(pairs().findValuesAsText("why")).containsOnly("gold-01 is stopped");
+        JsonNode page = RawHttp.request(console, "GET /", LOCAL).json();
+        assertThat(page.path("masternodes").findValuesAsText("off"))
+                .containsExactly("", "stopped", "");
+        assertThat(page.at("/verdict/command").asText()).isEqualTo("timenet start gold-01 -n fake");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UPGRADING,    true,  changing, 0, The rollout of node:2 is paused at wave 2 of 4., Resume",
+        "COMPLETE,     true,  changing, 0, The rollout is paused before its first wave.,    Resume",
+        "ROLLING_BACK, true,  odd,      1, The rollback of node:2 is paused,                Resume",
+        "PAUSED,       false, odd,      1, The rollout of node:2 failed.,                   Roll back"
+    })
+    void aPauseOnRequestIsNoFault(
+            RolloutStep step,
+            boolean paused,
+            String level,
+            int troubles,
+            String sentence,
+            String advice)
+            throws IOException {
+        network.status =
+                TimeNetworkStatus.builder()
+                        .phase(Phase.PAUSED)
+                        .rollout(
+                                RolloutStatus.builder("new", "node:2", step, Instant.EPOCH)
+                                        .wave(2)
+                                        .waves(4)
+                                        .build())
+                        .conditions(
+                                List.of(
+                                        new ConditionBuilder()
+                                                .withType("RolloutComplete")
+                                                .withStatus("False")
+                                                .withReason("Paused")
+                                                .build()))
+                        .build();
+        restartConsole();
+
+        JsonNode page = RawHttp.request(console, "GET /rollout", LOCAL).json();
+
+        assertThat(page.path("paused").asBoolean()).isEqualTo(paused);
+        assertThat(page.at("/verdict/level").asText()).isEqualTo(level);
+        assertThat(page.at("/verdict/troubles")).hasSize(troubles);
+        assertThat(page.at("/verdict/sentence").asText()).startsWith(sentence);
+        assertThat(page.at("/verdict/advice").asText()).contains(advice);
+    }
+
     /** The running console may have cached what it polled before the test changed the network. */
     private void restartConsole() throws IOException {
         console.close();

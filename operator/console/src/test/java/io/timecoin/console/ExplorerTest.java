@@ -184,6 +184,107 @@ class ExplorerTest {
         known(parent);
         assertThat(get("/transactions/" + payment.txid()).at("/transaction/fee").asText())
                 .isEqualTo("0.001");
+
+        network.calls.clear();
+        assertThat(get("/transactions/" + payment.txid()).at("/transaction/fee").asText())
+                .isEqualTo("0.001");
+        assertThat(network.calls)
+                .as("a polled page reads no parent again")
+                .noneMatch(call -> call.contains(parent.txid().toHex()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gold-00", "gold-01", "gold-02"})
+    void theOneNodeThatHasTheHistoryIsAsked(String archive) throws IOException {
+        network.nodes().keySet().stream()
+                .filter(name -> !name.equals(archive))
+                .forEach(name -> network.prune(name, 40));
+
+        JsonNode page = get("/blocks?below=10");
+
+        assertThat(page.path("blocks")).hasSize(10);
+        assertThat(page.has("historyFrom")).isFalse();
+        assertThat(network.calls)
+                .filteredOn(call -> call.contains("getblock["))
+                .allMatch(call -> call.startsWith(archive));
+    }
+
+    @Test
+    void whereAllNodesArePrunedEveryPageSaysWhatIsMissing() throws IOException {
+        network.prune("gold-00", 44);
+        network.prune("gold-01", 40);
+        network.prune("gold-02", 42);
+        network.results.put("getbalance[\"%s\"]".formatted(ADDRESS), "1.0");
+        network.results.put("getaddresshistory[\"%s\",50]".formatted(ADDRESS), "[]");
+
+        JsonNode blocks = get("/blocks");
+
+        assertThat(blocks.path("blocks").findValuesAsText("height")).hasSize(6).endsWith("40");
+        assertThat(blocks.has("older")).isFalse();
+        assertThat(blocks.path("historyFrom").asLong()).isEqualTo(40);
+        assertThat(get("/addresses/" + ADDRESS).path("historyFrom").asLong()).isEqualTo(40);
+        for (String path : List.of("/transactions/", "/blocks/", "/search?q=")) {
+            assertThat(get(path + PAYMENT).path("error").asText())
+                    .contains("History below block 40 is missing");
+        }
+    }
+
+    @Test
+    void aNodeThatFailsIsPassedOver() throws IOException {
+        network.results.remove("getblockchaininfo[]");
+        network.prune("gold-02", 0);
+
+        assertThat(get("/blocks").path("blocks")).hasSize(20);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {"reason": "BUSY", "percent_done": 43} | 43
+                    {"reason": "BUSY"}                     | ''
+                    """)
+    void anAddressWhoseCoinsAreNotCountedYetShowsItsHistory(String error, String percent)
+            throws IOException {
+        network.errors.put("getbalance[\"%s\"]".formatted(ADDRESS), error);
+        network.results.put(
+                "getaddresshistory[\"%s\",50]".formatted(ADDRESS),
+                "[{\"txid\": \"%s\", \"height\": 9, \"received\": 1.5}]".formatted(PAYMENT));
+
+        JsonNode page = get("/addresses/" + ADDRESS);
+
+        assertThat(page.has("balance")).isFalse();
+        assertThat(page.path("balanceProblem").asText()).startsWith("failed: getbalance");
+        assertThat(page.path("percentCounted").asText()).isEqualTo(percent);
+        assertThat(page.at("/history/0/received").asText()).isEqualTo("1.5");
+        assertThat(page.at("/history/0").has("spent")).as("unknown is not 0").isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    "registered_at": 17, "locked_collateral": 0.0      | 0
+                    "registered_at": 17, "locked_collateral": 100000.5 | 100000.5
+                    "registered_at": 17                                | 0
+                    "registered_at": null                              | 100000
+                    """)
+    void aMasternodeShowsOnlyTheCollateralThatItLocked(String fields, String locked)
+            throws IOException {
+        network.results.put(
+                "masternodelist[]",
+                "{\"masternodes\": [{\"address\": \"gold-01\", \"collateral\": 100000, %s}]}"
+                        .formatted(fields));
+
+        assertThat(get("/masternodes/gold-01").path("lockedCollateral").asText()).isEqualTo(locked);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/blocks", "/blocks/99"})
+    void everyPageNamesTheNetwork(String path) throws IOException {
+        assertThat(get(path).path("network").asText()).isEqualTo("fake");
     }
 
     private void known(Transaction transaction) {

@@ -27,11 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /** Masternodes that report every pair as connected, except the pairs that a test disconnects. */
@@ -42,6 +45,17 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
 
     /** The call results of all masternodes, keyed by method and parameters, such as {@code getblock[7]}. */
     final Map<String, String> results = new ConcurrentHashMap<>();
+
+    /** Results that differ on one masternode, keyed by its name, a space and the call. */
+    final Map<String, String> ownResults = new ConcurrentHashMap<>();
+
+    /** The {@code data} of the errors with which calls fail. */
+    final Map<String, String> errors = new ConcurrentHashMap<>();
+
+    /** Every call so far, after the name of the masternode and a space. */
+    final Queue<String> calls = new ConcurrentLinkedQueue<>();
+
+    final List<String> stopped = new CopyOnWriteArrayList<>();
 
     final List<NetworkChange> changes = new ArrayList<>();
 
@@ -73,7 +87,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
                     exchange -> {
                         try (exchange) {
                             byte[] body =
-                                    call(JSON.readTree(exchange.getRequestBody()))
+                                    call(name, JSON.readTree(exchange.getRequestBody()))
                                             .toString()
                                             .getBytes(StandardCharsets.UTF_8);
                             exchange.sendResponseHeaders(200, body.length);
@@ -82,15 +96,23 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
                     });
             servers.put(name, server);
         }
+        results.put("getblockchaininfo[]", "{}");
         servers.values().forEach(HttpServer::start);
     }
 
     /** Returns the prepared result, or a not-found error. */
-    private ObjectNode call(JsonNode request) {
+    private ObjectNode call(String name, JsonNode request) {
         String call = request.path("method").asText() + request.path("params");
         ObjectNode answer = JSON.createObjectNode();
-        Optional<String> result = Optional.ofNullable(results.get(call));
-        if (result.isPresent()) {
+        calls.add(name + " " + call);
+        Optional<String> result =
+                Optional.ofNullable(ownResults.getOrDefault(name + " " + call, results.get(call)));
+        if (errors.containsKey(call)) {
+            answer.putObject("error")
+                    .put("code", -1)
+                    .put("message", "failed: " + call)
+                    .putRawValue("data", new RawValue(errors.get(call)));
+        } else if (result.isPresent()) {
             answer.putRawValue("result", new RawValue(result.get()));
         } else {
             answer.putObject("error")
@@ -100,6 +122,11 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
                     .put("reason", "NOT_FOUND");
         }
         return answer;
+    }
+
+    void prune(String masternode, int historyFrom) {
+        ownResults.put(
+                masternode + " getblockchaininfo[]", "{\"pruneheight\": " + historyFrom + "}");
     }
 
     void takeApart(String one, String other) {
@@ -185,6 +212,16 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
                                 URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                                 Optional.of("the secret of a node"))));
         return nodes;
+    }
+
+    @Override
+    public List<String> stopped() {
+        return stopped;
+    }
+
+    @Override
+    public String commandOptions() {
+        return " -n fake";
     }
 
     @Override

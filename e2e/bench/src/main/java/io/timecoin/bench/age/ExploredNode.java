@@ -31,6 +31,16 @@ record ExploredNode(String name, NodeAccess access) implements WatchedNetwork {
     }
 
     @Override
+    public List<String> stopped() {
+        return List.of();
+    }
+
+    @Override
+    public String commandOptions() {
+        return "";
+    }
+
+    @Override
     public void change(NetworkChange change) throws RefusedException {
         throw new RefusedException("the network of a benchmark has no rollouts");
     }

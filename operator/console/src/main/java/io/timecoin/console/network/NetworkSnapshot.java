@@ -18,12 +18,20 @@ import java.util.Optional;
  *
  * @param network the resource, with its latest status
  * @param nodes its masternodes, sorted by name
+ * @param stopped see {@link WatchedNetwork#stopped}
+ * @param commandOptions see {@link WatchedNetwork#commandOptions}
  */
 public record NetworkSnapshot(
-        Instant at, TimeNetwork network, List<String> events, List<Node> nodes) {
+        Instant at,
+        TimeNetwork network,
+        List<String> events,
+        List<Node> nodes,
+        List<String> stopped,
+        String commandOptions) {
     public NetworkSnapshot {
         events = List.copyOf(events);
         nodes = List.copyOf(nodes);
+        stopped = List.copyOf(stopped);
     }
 
     /**
@@ -51,6 +59,20 @@ public record NetworkSnapshot(
         return new HealthSummary(
                 Objects.requireNonNullElseGet(
                         network.getStatus(), () -> TimeNetworkStatus.builder().build()));
+    }
+
+    /** Returns "stopped" or "hibernated" for a masternode that is silent because a user asked for that. */
+    public Optional<String> switchedOff(Node node) {
+        if (node.answers()) {
+            return Optional.empty();
+        }
+        if (stopped.contains(node.name())) {
+            return Optional.of("stopped");
+        }
+        boolean isHibernated =
+                network.getSpec().hibernated()
+                        || health().status().hibernated().contains(node.name());
+        return isHibernated ? Optional.of("hibernated") : Optional.empty();
     }
 
     /** Returns the responding masternode with the highest block. */

@@ -56,7 +56,13 @@ public final class SnapshotCache implements AutoCloseable {
                         .map(node -> CompletableFuture.supplyAsync(() -> pollNode(node), pollers))
                         .toList();
         List<NetworkSnapshot.Node> nodes = answers.stream().map(CompletableFuture::join).toList();
-        return new NetworkSnapshot(clock.instant(), network.resource(), network.events(), nodes);
+        return new NetworkSnapshot(
+                clock.instant(),
+                network.resource(),
+                network.events(),
+                nodes,
+                network.stopped(),
+                network.commandOptions());
     }
 
     private NetworkSnapshot.Node pollNode(Map.Entry<String, NodeAccess> node) {

@@ -17,6 +17,12 @@ public interface WatchedNetwork {
     /** Returns the RPC endpoints of the masternodes by name, including those that are down. */
     SortedMap<String, NodeAccess> nodes();
 
+    /** Returns the masternodes that a user has stopped with {@code timenet stop}. */
+    List<String> stopped();
+
+    /** Returns the options that make a {@code timenet} command act on this network, each after a space. */
+    String commandOptions();
+
     /**
      * Requests a change, and returns before it is complete.
      *

@@ -90,7 +90,9 @@ final class ConnectionsPage {
             NetworkSnapshot.Node one, NetworkSnapshot.Node other, boolean oneReports) {
         if (!one.answers() || !other.answers()) {
             NetworkSnapshot.Node silent = one.answers() ? other : one;
-            return "%s does not answer: %s".formatted(silent.name(), silent.silence());
+            return snapshot.switchedOff(silent)
+                    .map(state -> silent.name() + " is " + state)
+                    .orElse("%s does not answer: %s".formatted(silent.name(), silent.silence()));
         }
         if (oneReports || peer(other, one).isPresent()) {
             return "%s reports a connection but %s does not: it is being established or has just closed"

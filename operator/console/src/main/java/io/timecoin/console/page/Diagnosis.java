@@ -35,32 +35,18 @@ record Diagnosis(String sentence, String advice) {
     private static final Diagnosis OTHER =
             new Diagnosis("Blocks and payments continue, but the network needs attention.", "");
 
-    /** What the gates say of a masternode that is down for no known cause. */
-    private static final List<String> SILENCE =
-            List.of(" does not answer", " does not answer, and no masternode is connected with it");
+    private static final Diagnosis NOT_SCALED =
+            new Diagnosis(
+                    "Blocks and payments continue, but the masternodes do not match the spec yet.",
+                    "");
 
-    static Diagnosis of(String network, HealthSummary health) {
+    /** Diagnoses a network in which a user has stopped these masternodes. */
+    static Diagnosis of(String network, HealthSummary health, List<String> stopped) {
         return switch (health.level()) {
             case HEALTHY -> healthy(network, health);
             case CHANGING -> changing(network, health);
-            case DEGRADED, UNAVAILABLE -> worstProblem(health);
+            case DEGRADED, UNAVAILABLE -> worstProblem(health, stopped);
         };
-    }
-
-    /**
-     * Rewords a gate's message that only says that a masternode is silent, if its wave is restarting it. A message with a
-     * cause, such as a crash, stays as it is.
-     */
-    static String explainRestart(String message, List<String> restarting) {
-        for (String name : restarting) {
-            for (String silence : SILENCE) {
-                if ((" " + message).endsWith(" " + name + silence)) {
-                    return message.substring(0, message.length() - silence.length())
-                            + " is restarting";
-                }
-            }
-        }
-        return message;
     }
 
     private static Diagnosis healthy(String network, HealthSummary health) {
@@ -120,16 +106,18 @@ record Diagnosis(String sentence, String advice) {
         };
     }
 
-    private static Diagnosis worstProblem(HealthSummary health) {
+    private static Diagnosis worstProblem(HealthSummary health, List<String> stopped) {
         return health.unhealthy(ConditionType.BLOCKS_ADVANCING)
-                .map(blocks -> blocks(health, blocks))
+                .map(blocks -> blocks(health, blocks, stopped))
                 .or(() -> health.unhealthy(ConditionType.PAYMENTS_FINAL).map(_ -> PAYMENTS_STOPPED))
                 .or(() -> health.unhealthy(ConditionType.READY).map(Diagnosis::notReady))
                 .or(() -> failedRollout(health))
-                .or(() -> masternodesDown(health))
+                .or(() -> masternodesDown(health, stopped))
+                .or(() -> ManualPause.of(health).map(ManualPause::diagnosis))
                 .or(() ->
                         health.unhealthy(ConditionType.FAULT_TOLERANT).map(_ -> NO_FAULT_TOLERANCE))
                 .or(() -> health.unhealthy(ConditionType.SEATED).map(Diagnosis::unseated))
+                .or(() -> health.unhealthy(ConditionType.SCALED).map(_ -> NOT_SCALED))
                 .orElse(OTHER);
     }
 
@@ -137,23 +125,38 @@ record Diagnosis(String sentence, String advice) {
         return ConditionReason.NOT_OBSERVED.matches(ready) ? NOT_OBSERVED : NOT_READY;
     }
 
-    private static Diagnosis blocks(HealthSummary health, Condition blocks) {
+    private static Diagnosis blocks(HealthSummary health, Condition blocks, List<String> stopped) {
         if (ConditionReason.BOOTSTRAPPING.matches(blocks)) {
             return new Diagnosis("Waiting for the first block.", "");
+        }
+        int lacking = -health.beyondQuorum();
+        if (lacking > 0 && stopped.size() >= lacking) {
+            return new Diagnosis(
+                    "The chain has halted, because %s stopped.".formatted(subject(stopped)),
+                    "Start at least %s. Blocks resume automatically once a quorum is live."
+                            .formatted(masternodes(lacking)));
         }
         if (ConditionStatus.UNKNOWN.matches(blocks)) {
             return new Diagnosis(
                     "No masternode answers, so the state of the chain is unknown.",
                     "Check that the masternodes run and that the operator can reach their RPC ports.");
         }
-        int lacking = -health.beyondQuorum();
         return new Diagnosis(
                 "The chain has halted.",
                 lacking > 0
                         ? "Bring back at least %s. Blocks resume automatically once a quorum is live."
-                                .formatted(
-                                        lacking == 1 ? "one masternode" : lacking + " masternodes")
+                                .formatted(masternodes(lacking))
                         : "A quorum is live but decides no block. Read the masternodes' logs, and check their clocks and disks.");
+    }
+
+    private static String masternodes(int count) {
+        return count == 1 ? "one masternode" : count + " masternodes";
+    }
+
+    private static String subject(List<String> stopped) {
+        return stopped.size() == 1
+                ? stopped.getFirst() + " is"
+                : masternodes(stopped.size()) + " are";
     }
 
     private static Optional<Diagnosis> failedRollout(HealthSummary health) {
@@ -188,13 +191,19 @@ record Diagnosis(String sentence, String advice) {
                 .map(_ -> "failed its preflight, before any masternode restarted");
     }
 
-    private static Optional<Diagnosis> masternodesDown(HealthSummary health) {
+    private static Optional<Diagnosis> masternodesDown(HealthSummary health, List<String> stopped) {
+        boolean areAllStopped = !stopped.isEmpty() && stopped.containsAll(health.unready());
         return health.unhealthy(ConditionType.DEGRADED)
                 .filter(ConditionReason.MASTERNODES_DOWN::matches)
                 .map(_ ->
-                        new Diagnosis(
-                                "Blocks and payments continue, but masternodes are down.",
-                                "Bring them back. " + tolerance(health)));
+                        areAllStopped
+                                ? new Diagnosis(
+                                        "Blocks and payments continue, but %s stopped."
+                                                .formatted(subject(stopped)),
+                                        tolerance(health))
+                                : new Diagnosis(
+                                        "Blocks and payments continue, but masternodes are down.",
+                                        "Bring them back. " + tolerance(health)));
     }
 
     private static Diagnosis unseated(Condition seated) {

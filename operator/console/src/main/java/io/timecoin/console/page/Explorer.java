@@ -18,11 +18,9 @@ import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
@@ -36,10 +34,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** Builds the explorer pages (blocks, transactions, addresses, masternodes) from the node with the highest block. */
-record Explorer(NetworkSnapshot snapshot, RpcClient node) {
+/**
+ * Builds the explorer pages (blocks, transactions, addresses, masternodes) from one node.
+ *
+ * @param historyFrom the height from which the node has every block
+ */
+record Explorer(NetworkSnapshot snapshot, RpcClient node, long historyFrom, TransactionFees fees) {
     /** The JSON-RPC code with which a node refuses a malformed id or address. */
     private static final int INVALID_PARAMETER = -32_602;
 
@@ -48,9 +49,6 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
 
     /** Transactions on a page, of a block or an address. */
     private static final int TRANSACTIONS = 50;
-
-    /** The most parent transactions read to compute one fee: as many as a wallet spends from at once. */
-    private static final int MAX_PARENTS = 500;
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
@@ -65,7 +63,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
                 Math.min(request.value("below").map(Explorer::number).orElse(head + 1), head + 1);
         ObjectNode json = JSON.objectNode().put("head", head);
         ArrayNode list = json.putArray("blocks");
-        for (long height = below - 1; height >= 0 && list.size() < BLOCKS; height--) {
+        for (long height = below - 1; height >= historyFrom && list.size() < BLOCKS; height--) {
             BlockSummary block = node.call(Calls.block(height));
             list.addObject()
                     .put("height", height)
@@ -74,11 +72,13 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
                     .put("transactions", block.txids().size());
         }
         long oldest = below - list.size();
-        if (oldest > 0) {
+        if (oldest > historyFrom) {
             json.put("older", "/blocks?below=" + oldest);
         }
         if (below <= head) {
-            json.put("newer", "/blocks?below=" + Math.min(below + BLOCKS, head + 1));
+            json.put(
+                    "newer",
+                    "/blocks?below=" + Math.min(Math.max(below, historyFrom) + BLOCKS, head + 1));
         }
         return HttpReply.of(json);
     }
@@ -126,7 +126,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         ObjectNode transaction = (ObjectNode) node.call(Calls.transaction(txid).asJson());
         Transaction decoded =
                 Bincode.decodeTransaction(Bytes.fromHex(transaction.remove("hex").asText()));
-        fee(decoded).ifPresent(units -> transaction.put("fee", Amounts.text(units)));
+        fees.of(decoded, node).ifPresent(units -> transaction.put("fee", Amounts.text(units)));
         senders(decoded).forEach(transaction.putArray("senders")::add);
         for (JsonNode output : transaction.path("vout")) {
             ((ObjectNode) output).put("value", amount(output.path("value")));
@@ -136,30 +136,6 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         node.find(Calls.finalityProof(txid))
                 .ifPresent(proof -> json.set("certificate", signers(proof.voters())));
         return HttpReply.of(json);
-    }
-
-    /** Returns the fee; empty for a coinbase, and if the parent transactions are pruned or too many to fetch. */
-    private Optional<Long> fee(Transaction transaction) throws RpcException, InterruptedException {
-        Map<Hash, List<OutPoint>> byParent =
-                transaction.spends().stream().collect(Collectors.groupingBy(OutPoint::txid));
-        if (byParent.isEmpty() || byParent.size() > MAX_PARENTS) {
-            return Optional.empty();
-        }
-        long inputs = 0;
-        for (Map.Entry<Hash, List<OutPoint>> spent : byParent.entrySet()) {
-            List<TxOutput> outputs =
-                    node.find(Calls.transaction(spent.getKey()))
-                            .map(parent -> parent.transaction().outputs())
-                            .orElse(List.of());
-            for (OutPoint input : spent.getValue()) {
-                if (Integer.compareUnsigned(input.vout(), outputs.size()) >= 0) {
-                    return Optional.empty();
-                }
-                inputs += outputs.get(input.vout()).value();
-            }
-        }
-        return Optional.of(
-                inputs - transaction.outputs().stream().mapToLong(TxOutput::value).sum());
     }
 
     /** The addresses of the keys that signed, on the network that the outputs are for. */
@@ -183,23 +159,36 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         Address address = parse(request.part(1), Address::parse, "an address");
         List<HistoryEntry> history =
                 node.call(history(address, request.value("before").orElse("")));
-        ObjectNode json =
-                JSON.objectNode()
-                        .put("address", address.toString())
-                        .put("balance", Amounts.text(node.call(Calls.balance(address))));
+        ObjectNode json = JSON.objectNode().put("address", address.toString());
+        addBalance(json, address);
         ArrayNode entries = json.putArray("history");
         for (HistoryEntry entry : history) {
-            entries.addObject()
-                    .put("txid", entry.txid().toHex())
-                    .put("height", entry.height())
-                    .put("received", Amounts.text(entry.received().orElse(0)))
-                    .put("spent", Amounts.text(entry.spent().orElse(0)));
+            ObjectNode row =
+                    entries.addObject()
+                            .put("txid", entry.txid().toHex())
+                            .put("height", entry.height());
+            entry.received().ifPresent(units -> row.put("received", Amounts.text(units)));
+            entry.spent().ifPresent(units -> row.put("spent", Amounts.text(units)));
         }
         if (entries.size() == TRANSACTIONS) {
             String last = history.getLast().txid().toHex();
             json.put("older", "/addresses/%s?before=%s".formatted(address, last));
         }
         return HttpReply.of(json);
+    }
+
+    /** A node counts the coins of a large address in steps. An older one gives up, and would start again if asked again. */
+    private void addBalance(ObjectNode json, Address address)
+            throws RpcException, InterruptedException {
+        try {
+            json.put("balance", Amounts.text(node.call(Calls.balance(address))));
+        } catch (RpcException e) {
+            if (!e.isTemporary()) {
+                throw e;
+            }
+            json.put("balanceProblem", e.getMessage());
+            e.percentDone().ifPresent(percent -> json.put("percentCounted", percent));
+        }
     }
 
     private static Call<List<HistoryEntry>> history(Address address, String before)
@@ -225,12 +214,23 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
             return HttpReply.error(404, "there is no masternode \"" + name + "\" in this network");
         }
         ObjectNode json = JSON.objectNode().put("name", name);
-        registered.ifPresent(found -> json.set("registered", found));
+        registered.ifPresent(found -> {
+            json.set("registered", found);
+            json.put("lockedCollateral", lockedCollateral(found));
+        });
         own.ifPresent(found -> {
-            json.put("silence", found.silence());
+            json.put("silence", found.silence()).put("off", snapshot.switchedOff(found).orElse(""));
             json.set("status", found.status().map(StatusCodec::toTree).orElseGet(JSON::objectNode));
         });
         return HttpReply.of(json);
+    }
+
+    /** The field {@code collateral} is that of the tier. An older node gives a time only to the keys of the genesis. */
+    private static String lockedCollateral(JsonNode registered) {
+        if (registered.has("locked_collateral")) {
+            return amount(registered.path("locked_collateral"));
+        }
+        return registered.hasNonNull("registered_at") ? "0" : amount(registered.path("collateral"));
     }
 
     /** Redirects to the page for a height, block hash, transaction ID, address or masternode name. */

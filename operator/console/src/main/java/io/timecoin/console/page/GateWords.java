@@ -4,7 +4,10 @@ import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.platform.health.RolloutProgress;
 import io.timecoin.operator.rollout.gates.GateName;
+import io.timecoin.operator.rollout.gates.Silence;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.text.RolloutText;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,25 +16,53 @@ import java.util.stream.Stream;
 final class GateWords {
     private GateWords() {}
 
-    /** Names the gate that the rollout waits for. Any other wait keeps the message of its condition. */
+    /** Names the gate or block that the rollout waits for. Any other wait keeps the message of its condition. */
     static Optional<String> of(RolloutProgress progress) {
-        return progress.message().map(message -> atGate(progress).orElse(message));
+        return progress.message()
+                .map(message ->
+                        atGate(progress).or(() -> atBlock(progress.rollout())).orElse(message));
+    }
+
+    /** Returns the gate whose result the rollout waits for. The results stay in the status during any other wait. */
+    static Optional<GateStatus> awaitedGate(RolloutStatus rollout) {
+        return rollout.gates().stream()
+                .filter(gate -> (gate.name() + ": " + gate.message()).equals(rollout.waitingFor()))
+                .findFirst();
+    }
+
+    /** Returns a gate's message, or calls a masternode restarting if it is only silent and its wave restarts it. */
+    static String message(GateStatus gate, List<String> restarting) {
+        String message = Objects.requireNonNullElse(gate.message(), "");
+        return restarting.stream()
+                .filter(name -> Silence.isAllThatIsSaid(message, name))
+                .findFirst()
+                .map(name -> name + " is restarting")
+                .orElse(message);
+    }
+
+    private static String step(RolloutStatus rollout) {
+        return RolloutPhase.of(rollout) instanceof RolloutPhase.Wave
+                ? "wave %d of %d".formatted(rollout.wave(), rollout.waves())
+                : Objects.requireNonNullElse(rollout.summary(), "the rollout");
+    }
+
+    private static Optional<String> atBlock(RolloutStatus rollout) {
+        return rollout.upgrading().stream()
+                .filter(name -> RolloutText.nextBlock(name).equals(rollout.waitingFor()))
+                .findFirst()
+                .map(name ->
+                        "%s waits for the next block before it restarts %s"
+                                .formatted(step(rollout), name));
     }
 
     private static Optional<String> atGate(RolloutProgress progress) {
         RolloutStatus rollout = progress.rollout();
-        String step =
-                RolloutPhase.of(rollout) instanceof RolloutPhase.Wave
-                        ? "wave %d of %d".formatted(rollout.wave(), rollout.waves())
-                        : Objects.requireNonNullElse(rollout.summary(), "the rollout");
-        // The results stay in the status while the rollout waits for something else.
-        return rollout.gates().stream()
-                .filter(gate -> (gate.name() + ": " + gate.message()).equals(rollout.waitingFor()))
+        return awaitedGate(rollout).stream()
                 .flatMap(gate ->
                         Stream.of(GateName.values())
                                 .filter(name -> name.text().equals(gate.name()))
                                 .map(name ->
-                                        step
+                                        step(rollout)
                                                 + " waits for "
                                                 + awaited(name)
                                                 + detail(progress, name, gate)))
@@ -42,10 +73,7 @@ final class GateWords {
     private static String detail(RolloutProgress progress, GateName name, GateStatus gate) {
         return name == GateName.STABILITY && progress.isWaveRecent()
                 ? ""
-                : " (%s)"
-                        .formatted(
-                                Diagnosis.explainRestart(
-                                        String.valueOf(gate.message()), progress.restarting()));
+                : " (" + message(gate, progress.restarting()) + ")";
     }
 
     private static String awaited(GateName gate) {

@@ -10,6 +10,8 @@ import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.status.ConditionStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.Optional;
 
 /** Builds the start page, which shows the network's health, masternodes and recent blocks. */
@@ -19,6 +21,13 @@ final class OverviewPage {
     static ObjectNode of(NetworkSnapshot snapshot) {
         ObjectNode json = PageHeader.of(snapshot);
         json.put("spare", snapshot.health().faultTolerance());
+        json.put("lacking", Math.max(0, -snapshot.health().beyondQuorum()));
+        json.put(
+                "paymentsStopped",
+                snapshot.health()
+                        .unhealthy(ConditionType.PAYMENTS_FINAL)
+                        .filter(ConditionStatus.FALSE::matches)
+                        .isPresent());
         json.put("approving", approving(snapshot));
         json.set("masternodes", masternodes(snapshot));
         ObjectNode standbys = json.putObject("standbysWaitFor");
@@ -55,6 +64,7 @@ final class OverviewPage {
             list.addObject()
                     .put("name", node.name())
                     .put("answers", node.answers())
+                    .put("off", snapshot.switchedOff(node).orElse(""))
                     .put("tier", status.map(NodeStatus::tier).orElse(""))
                     .put("version", status.map(NodeStatus::version).orElse(""))
                     .put("commit", status.map(NodeStatus::commit).orElse(""))

@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Builds the fields that all live pages share: the network's name, health banner, spec and status. */
 final class PageHeader {
@@ -40,7 +41,8 @@ final class PageHeader {
     static ObjectNode of(NetworkSnapshot snapshot) {
         JsonNode resource = TimeNetworkCodec.toTree(snapshot.network());
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("network", snapshot.name());
-        addBanner(json.putObject("verdict"), snapshot.name(), snapshot.health());
+        json.put("commandOptions", snapshot.commandOptions());
+        addBanner(json.putObject("verdict"), snapshot);
         snapshot.health().restarting().forEach(json.putArray("restarting")::add);
         json.set("spec", resource.path("spec"));
         json.set("status", resource.path("status"));
@@ -57,14 +59,28 @@ final class PageHeader {
         };
     }
 
-    private static void addBanner(ObjectNode json, String network, HealthSummary health) {
-        Diagnosis diagnosis = Diagnosis.of(network, health);
+    private static void addBanner(ObjectNode json, NetworkSnapshot snapshot) {
+        HealthSummary health = snapshot.health();
+        Diagnosis diagnosis = Diagnosis.of(snapshot.name(), health, snapshot.stopped());
+        Optional<ManualPause> pause = ManualPause.of(health);
+        List<Condition> troubles =
+                health.unhealthy().stream()
+                        .filter(one -> pause.filter(known -> known.explains(one)).isEmpty())
+                        .toList();
+        boolean isOnlyPaused = health.level() == HealthSummary.Level.DEGRADED && troubles.isEmpty();
 
-        json.put("level", released(health.level()))
+        json.put("level", released(isOnlyPaused ? HealthSummary.Level.CHANGING : health.level()))
                 .put("sentence", diagnosis.sentence())
                 .put("advice", diagnosis.advice())
                 .put("progress", health.rolloutProgress().flatMap(GateWords::of).orElse(""));
-        addConditions(json.putArray("troubles"), health.unhealthy());
+        json.put(
+                "command",
+                snapshot.stopped().isEmpty()
+                        ? ""
+                        : "timenet start "
+                                + String.join(" ", snapshot.stopped())
+                                + snapshot.commandOptions());
+        addConditions(json.putArray("troubles"), troubles);
         addConditions(json.putArray("warnings"), health.warnings());
     }
 

@@ -1,8 +1,6 @@
 package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.timecoin.api.RpcClient;
-import io.timecoin.api.RpcException;
 import io.timecoin.console.chart.SampleHistory;
 import io.timecoin.console.http.ConsoleHandler;
 import io.timecoin.console.http.HttpReply;
@@ -16,9 +14,17 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Routes the console's requests to its pages and rollout operations. */
-public record Pages(WatchedNetwork network, SnapshotCache snapshots, SampleHistory history)
-        implements ConsoleHandler {
-    private static final int BAD_GATEWAY = 502;
+public final class Pages implements ConsoleHandler {
+    private final WatchedNetwork network;
+    private final SnapshotCache snapshots;
+    private final SampleHistory history;
+    private final ExplorerPages explorer = new ExplorerPages();
+
+    public Pages(WatchedNetwork network, SnapshotCache snapshots, SampleHistory history) {
+        this.network = network;
+        this.snapshots = snapshots;
+        this.history = history;
+    }
 
     @Override
     public HttpReply get(PageRequest request) throws InterruptedException {
@@ -28,32 +34,8 @@ public record Pages(WatchedNetwork network, SnapshotCache snapshots, SampleHisto
             case "connections" -> HttpReply.of(ConnectionsPage.of(snapshot));
             case "rollout" -> HttpReply.of(RolloutPage.of(snapshot));
             case "charts" -> HttpReply.of(PageHeader.of(snapshot).setAll(history.json()));
-            default -> explore(request, snapshot);
+            default -> explorer.get(request, snapshot);
         };
-    }
-
-    private static HttpReply explore(PageRequest request, NetworkSnapshot snapshot)
-            throws InterruptedException {
-        Optional<NetworkSnapshot.Node> best = snapshot.highestNode();
-        if (best.isEmpty()) {
-            return HttpReply.error(
-                    BAD_GATEWAY, "no masternode answers, so chain data is unavailable");
-        }
-        try (RpcClient client = new RpcClient(best.get().access())) {
-            Explorer explorer = new Explorer(snapshot, client);
-            String what = request.part(1);
-            return switch (request.part(0)) {
-                case "blocks" ->
-                        what.isEmpty() ? explorer.blocks(request) : explorer.block(request);
-                case "transactions" -> explorer.transaction(what);
-                case "addresses" -> explorer.address(request);
-                case "masternodes" -> explorer.masternode(what);
-                case "search" -> explorer.search(request.value("q").orElse(""));
-                default -> HttpReply.error(404, "there is no page " + request.part(0));
-            };
-        } catch (RpcException e) {
-            return HttpReply.error(e.code() == 0 ? BAD_GATEWAY : 404, e.getMessage());
-        }
     }
 
     @Override

@@ -29,6 +29,7 @@ final class RolloutPage {
         HealthSummary health = snapshot.health();
         ObjectNode json = PageHeader.of(snapshot);
         json.put("goesOn", health.activeRollout().isPresent());
+        json.put("paused", ManualPause.of(health).isPresent());
         json.put("held", health.heldRollout().isPresent());
         health.rolloutProgress()
                 .ifPresent(progress ->
@@ -40,7 +41,13 @@ final class RolloutPage {
         health.rollout()
                 .ifPresent(rollout -> {
                     snapshot.nodes()
-                            .forEach(node -> masternodes.add(masternode(node, health, rollout)));
+                            .forEach(node ->
+                                    masternodes.add(
+                                            masternode(node, health, rollout)
+                                                    .put(
+                                                            "off",
+                                                            snapshot.switchedOff(node)
+                                                                    .orElse(""))));
                     addGates(gates, rollout, health.restarting());
                 });
         snapshot.events().reversed().stream().limit(EVENTS).forEach(json.putArray("events")::add);
@@ -72,8 +79,14 @@ final class RolloutPage {
             json.put("failure", rollout.failure());
         }
         if (rollout.awaitedMasternodes().contains(node.name())) {
-            String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
-            json.put("waitingFor", Diagnosis.explainRestart(waitingFor, health.restarting()));
+            json.put(
+                    "waitingFor",
+                    GateWords.awaitedGate(rollout)
+                            .map(gate ->
+                                    gate.name()
+                                            + ": "
+                                            + GateWords.message(gate, health.restarting()))
+                            .orElse(Objects.requireNonNullElse(rollout.waitingFor(), "")));
         }
         return json;
     }
@@ -104,14 +117,14 @@ final class RolloutPage {
                     rollout.gates().stream()
                             .filter(one -> one.name().equals(gate.text()))
                             .findFirst();
-            String waitsFor = result.map(GateStatus::message).orElse("");
+            String waitsFor = result.map(one -> GateWords.message(one, restarting)).orElse("");
             list.addObject()
                     .put("name", gate.text())
                     .put(
                             "holds",
                             result.map(GateStatus::passed)
                                     .orElse(rollout.step() == RolloutStep.COMPLETE))
-                    .put("waitsFor", Diagnosis.explainRestart(waitsFor, restarting));
+                    .put("waitsFor", waitsFor);
         }
     }
 }

@@ -29,7 +29,10 @@ const UNITS = {h: 3600, m: 60, s: 1};
 export const seconds = text =>
   [...text.matchAll(/([0-9.]+)([hms])/g)].reduce((sum, [, number, unit]) => sum + number * UNITS[unit], 0);
 
-export const ago = time => `${span((Date.now() - new Date(time)) / 1000)} ago`;
+const since = time => span((Date.now() - new Date(time)) / 1000);
+
+/** Its spaces do not break, so that it stays on one line. */
+export const ago = time => `${since(time)} ago`.replaceAll(" ", "\u00a0");
 
 export const moment = time => new Date(time).toLocaleString(undefined, {dateStyle: "medium", timeStyle: "medium"});
 
@@ -43,17 +46,21 @@ export const fact = (name, value, note = "") =>
 
 export const mark = (good, yes, no) => html`<span class=${good ? "mark good" : "mark bad"}>${good ? yes : no}</span>`;
 
+/** Marks a masternode that a user has stopped or hibernated. */
+export const switchedOff = state => html`<span class="mark idle">${state}</span>`;
+
 /** Drops conditions that repeat a message, because several often share one cause. */
 const distinct = troubles => troubles.filter((one, index) => troubles.findIndex(other => other.message === one.message) === index);
 
 const conditions = (list, kind) => list.length === 0 ? "" : html`<ul class=${kind}>${distinct(list).map(one => html`
-  <li><b>${one.title}:</b> ${one.message} ${one.since ? html`<span class="quiet">for ${ago(one.since).replace(" ago", "")}</span>` : ""}</li>`)}</ul>`;
+  <li><b>${one.title}</b>${one.since ? html` <span class="quiet amount">(for ${since(one.since)})</span>` : ""}: ${one.message}</li>`)}</ul>`;
 
 /** Renders the health summary above every live page, with a rollout's progress, the unhealthy conditions and the warnings. */
-export const verdict = ({level, sentence, advice, progress, troubles, warnings}) => html`
+export const verdict = ({level, sentence, advice, command, progress, troubles, warnings}) => html`
   <section class="verdict ${level} ${troubles.length === 0 ? "" : "troubled"}" aria-live="polite">
     <h1>${sentence}</h1>
     ${advice ? html`<p>${advice}</p>` : ""}
+    ${command ? html`<pre id="command">${command}</pre>` : ""}
     ${progress ? html`<p id="progress"><b>Progress:</b> ${progress}</p>` : ""}
     ${conditions(troubles, "troubles")}
     ${conditions(warnings, "warnings")}

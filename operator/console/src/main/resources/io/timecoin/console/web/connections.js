@@ -84,7 +84,7 @@ export function view(page, redraw) {
       <h2><span id="established">${established.length}</span> of ${count(page.pairs.length, "connection")}</h2>
       ${missing.length === 0 ? "" : reasons(missing)}
       ${page.pairs.length === 0 ? html`<p>A single masternode has no connections.</p>` : matrix(page, redraw)}
-      <p id="pair" class="pair">${now ? describe(now) : "Hover over a pair, or use the arrow keys, to see its direction, age and round-trip time."}</p>
+      <p id="pair" class="pair">${now ? describe(now) : "Select a pair to see its direction, age and round-trip time."}</p>
       <p class="legend quiet"><span class="swatch there"></span> encrypted <span class="swatch open"></span> not encrypted <span class="swatch missing"></span> missing
         ${page.restarting.length === 0 ? "" : html`<span class="swatch restarting"></span> restarting in a rollout`}
         ${page.masternodes.length > 24 ? "" : "· The arrow points to the node that was dialled."}</p>

@@ -48,51 +48,44 @@ function start() {
   const page = view(path);
   const section = path[0] in followed || path.length === 0 ? `/${path[0] ?? ""}` : "/blocks";
   document.querySelector(`nav a[href="${section}"]`).setAttribute("aria-current", "page");
-  if (!page) {
-    ask();
-    return;
-  }
   let shown;
   const redraw = () => {
     put(page.view(shown, redraw, key));
     page.drawn?.(shown);
   };
   const show = answer => {
+    name(answer, answer.error ? "Nothing to show" : page?.title);
     if (answer.error) {
       problem(answer.error);
       return;
     }
     shown = answer;
-    document.title = `${page.title ?? ""} · ${answer.network ?? "TIME Coin"}`;
     redraw();
   };
-  if (path[0] in followed || path.length === 0 || page === transaction) {
-    follow(show);
-  } else {
-    ask(show);
-  }
+  follow(show, section === "/blocks" ? page?.isFinal ?? (() => true) : () => false);
   addEventListener("resize", () => shown && page.drawn?.(shown));
 }
 
-async function ask(show = problem) {
-  try {
-    const answer = await fetch(location.href, {headers: {Accept: "application/json"}});
-    const body = await answer.json();
-    if (show === problem) problem(body.error); else show(body);
-  } catch {
-    problem("The console does not answer. If the network is down, start it with timenet up.");
-  }
+/** Names the network in the header and the tab. */
+function name({network}, title) {
+  document.getElementById("network").textContent = network ?? "";
+  document.title = [title, network, "TIME Coin"].filter(part => part).join(" · ");
 }
 
-/** Polls instead of streaming: a browser opens only six connections to a host, and each stream would hold one. */
-async function follow(show) {
+/**
+ * Polls until an answer is final. It does not stream: a browser opens only six connections to a host, and each stream
+ * would hold one.
+ */
+async function follow(show, isFinal) {
   let shown;
   while (true) {
     const text = await poll();
-    link.textContent = text ? "" : "The console does not answer, so this data is stale. Retrying.";
+    link.textContent = text ? "" : `The console does not answer${shown ? ", so this data is stale" : ""}. Retrying.`;
     if (text && text !== shown) {
       shown = text;
-      show(JSON.parse(text));
+      const answer = JSON.parse(text);
+      show(answer);
+      if (isFinal(answer)) return;
     }
     await new Promise(resolve => setTimeout(resolve, POLL_MILLIS));
     if (document.hidden) await new Promise(resolve => document.addEventListener("visibilitychange", resolve, {once: true}));

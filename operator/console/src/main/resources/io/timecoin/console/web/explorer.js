@@ -1,6 +1,6 @@
 // Blocks, transactions, addresses and masternodes.
 import {html} from "./lib/lit-html.js";
-import {blockLink, count, fact, hashLink, mark, masternodeLink, moment, span, time} from "./common.js";
+import {blockLink, count, fact, hashLink, mark, masternodeLink, moment, span, switchedOff, time} from "./common.js";
 
 const pages = (newer, older, names) => newer || older ? html`<nav class="pages" aria-label="More">
   ${newer ? html`<a href=${newer} rel="prev">${names[0]}</a>` : ""} ${older ? html`<a href=${older} rel="next">${names[1]}</a>` : ""}</nav>` : "";
@@ -11,6 +11,9 @@ const coins = amount => html`<span class="amount">${amount}</span> TIME`;
 const addressLink = script => script.startsWith("TIME")
   ? html`<a class="hash" href=${`/addresses/${encodeURIComponent(script)}`}>${script}</a>`
   : html`<span class="hash">${script}</span>`;
+
+const missingHistory = ({historyFrom}) => !historyFrom ? "" : html`
+  <p id="pruned" class="notice">History below block ${historyFrom} is missing, because every masternode that answers is pruned. Balances are still exact.</p>`;
 
 const certificate = ({signedBy, notSignedBy}) => html`
   <section>
@@ -24,6 +27,7 @@ export const blocks = {
   title: "Blocks",
   view: page => html`
     <h1>Blocks</h1>
+    ${missingHistory(page)}
     <div class="wide"><table>
       <thead><tr><th scope="col">Height</th><th scope="col">Time</th><th scope="col">Hash</th><th scope="col" class="number">Transactions</th></tr></thead>
       <tbody>${page.blocks.map(block => html`<tr><th scope="row">${blockLink(block.height)}</th><td>${time(block.time * 1000)}</td>
@@ -55,8 +59,10 @@ const STATES = {pending: "pending", final: "final: irreversible", confirmed: "in
 
 export const transaction = {
   title: "Transaction",
-  view: ({transaction, certificate: signed}) => html`
+  isFinal: ({transaction}) => transaction?.state === "confirmed",
+  view: ({transaction, certificate: signed, historyFrom}) => html`
     <h1>Transaction</h1>
+    ${transaction.vin.length === 0 || (transaction.fee && signed) ? "" : missingHistory({historyFrom})}
     <p class="hash">${transaction.txid}</p>
     <dl class="facts">
       ${fact("State", html`<span id="state">${transaction.state}</span>`, STATES[transaction.state])}
@@ -75,28 +81,44 @@ export const transaction = {
     ${signed ? certificate(signed) : ""}`,
 };
 
+function balance({balance, percentCounted, balanceProblem}) {
+  if (balance !== undefined) return fact("Spendable balance", html`<span id="balance">${coins(balance)}</span>`);
+  return percentCounted === undefined
+    ? fact("Spendable balance", "unknown", balanceProblem)
+    : fact("Spendable balance", `counting: ${percentCounted} %`, "the masternode counts the coins of a large address once");
+}
+
+const moved = amount => amount === "0" ? "" : amount ?? "unknown";
+
 export const address = {
   title: "Address",
+  isFinal: page => page.percentCounted === undefined,
   view: page => html`
     <h1>Address</h1>
     <p class="hash">${page.address}</p>
-    <dl class="facts">${fact("Spendable balance", html`<span id="balance">${coins(page.balance)}</span>`)}</dl>
+    <dl class="facts">${balance(page)}</dl>
+    ${missingHistory(page)}
     <div class="wide"><table>
       <thead><tr><th scope="col">Transaction</th><th scope="col">Block</th><th scope="col" class="number">In</th><th scope="col" class="number">Out</th></tr></thead>
       <tbody>${page.history.map(one => html`<tr><th scope="row">${hashLink("transactions", one.txid)}</th><td>${blockLink(one.height)}</td>
-        <td class="number">${one.received === "0" ? "" : one.received}</td><td class="number">${one.spent === "0" ? "" : one.spent}</td></tr>`)}</tbody>
+        <td class="number">${moved(one.received)}</td><td class="number">${moved(one.spent)}</td></tr>`)}</tbody>
     </table></div>
-    ${page.history.length === 0 ? html`<p>This address has no confirmed transactions.</p>` : ""}
+    ${page.history.length === 0 ? html`<p>This address has no confirmed transactions${page.historyFrom ? ` since block ${page.historyFrom}` : ""}.</p>` : ""}
     ${pages("", page.older, ["", "Older →"])}`,
 };
 
+function collateral(locked, {collateral: ofTier}) {
+  if (locked !== "0") return `${locked} TIME of collateral`;
+  return ofTier > 0 ? "no collateral: it is a masternode of the genesis" : "no collateral";
+}
+
 export const masternode = {
   title: "Masternode",
-  view: ({name, registered, status, silence}) => html`
+  view: ({name, registered, lockedCollateral, status, silence, off}) => html`
     <h1>${name}</h1>
     <dl class="facts">
-      ${silence ? fact("State", mark(false, "", "unreachable"), silence) : status ? fact("State", mark(status.readiness.ready, "ready", "not ready"), status.readiness.reason) : ""}
-      ${registered ? fact("Tier", registered.tier, `${registered.collateral} TIME of collateral`) : fact("Tier", "none", "not registered on the chain")}
+      ${off ? fact("State", switchedOff(off)) : silence ? fact("State", mark(false, "", "unreachable"), silence) : status ? fact("State", mark(status.readiness.ready, "ready", "not ready"), status.readiness.reason) : ""}
+      ${registered ? fact("Tier", registered.tier, collateral(lockedCollateral, registered)) : fact("Tier", "none", "not registered on the chain")}
       ${status?.version ? fact("Version", status.version, `up for ${span(status.uptimeSeconds)}`) : ""}
       ${status?.commit ? fact("Commit", html`<span class="hash">${status.commit}</span>`) : ""}
       ${status?.chain ? fact("Height", blockLink(status.chain.height), count(status.chain.missedSlots, "missed slot")) : ""}
@@ -104,8 +126,8 @@ export const masternode = {
     </dl>
     ${registered ? html`<p>Reward address: <a class="hash" href=${`/addresses/${registered.wallet_address}`}>${registered.wallet_address}</a></p>` : ""}
     ${status?.peers?.length ? html`<h2>Connections</h2><div class="wide"><table>
-      <thead><tr><th scope="col">Peer</th><th scope="col">Dialled by</th><th scope="col">Age</th><th scope="col" class="number">Round trip</th><th scope="col">Version</th></tr></thead>
+      <thead><tr><th scope="col">Peer</th><th scope="col" class="minor">Dialled by</th><th scope="col">Age</th><th scope="col" class="number">Round trip</th><th scope="col">Version</th></tr></thead>
       <tbody>${status.peers.map(peer => html`<tr><th scope="row">${peer.name ? masternodeLink(peer.name) : peer.address}</th>
-        <td>${peer.direction === "Outbound" ? name : peer.name || "the peer"}</td><td>${span(peer.connectedSeconds)}</td>
+        <td class="minor">${peer.direction === "Outbound" ? name : peer.name || "the peer"}</td><td class="amount">${span(peer.connectedSeconds)}</td>
         <td class="number">${peer.rttMillis === null ? "" : `${peer.rttMillis.toFixed(1)} ms`}</td><td>${peer.version}</td></tr>`)}</tbody></table></div>` : ""}`,
 };

@@ -1,22 +1,22 @@
 // The start page: the network's health, recent blocks and masternodes.
 import {html} from "./lib/lit-html.js";
-import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, shortCommit, verdict} from "./common.js";
+import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, shortCommit, switchedOff, verdict} from "./common.js";
 
 export const title = "Overview";
 
 /** Above this many masternodes, a full table would bury those with a problem. */
 const MANY = 20;
 
-function facts({status, spare, approving, masternodes}) {
+function facts({status, spare, lacking, approving, paymentsStopped, masternodes}) {
   const chain = status.chain || {};
   const counts = status.masternodes || {};
   const shared = counts.live > 0 && (chain.members > counts.desired || chain.masternodes?.some(one => !one.here));
   return html`<dl class="facts">
     ${fact("Height", html`<span id="height">${chain.height ?? "–"}</span>`, chain.lastBlockTime ? `last block ${ago(chain.lastBlockTime)}` : "")}
     ${fact("Masternodes", html`<span id="live">${shared ? chain.live : counts.live ?? 0} of ${shared ? chain.members : counts.desired ?? masternodes.length}</span>`,
-      `quorum ${chain.quorum ?? "–"}, ${spare} may fail${shared ? `; ${counts.live ?? 0} of ${counts.desired ?? masternodes.length} of this network are live` : ""}`)}
+      `a block needs ${chain.quorum ?? "–"}, so ${lacking > 0 ? `${lacking} more must be live` : `${spare || "none"} may fail`}${shared ? `; ${counts.live ?? 0} of ${counts.desired ?? masternodes.length} of this network are live` : ""}`)}
     ${fact("Connections", html`<a id="connections" href="/connections">${status.connections?.summary ?? "–"}</a>`, "one for each pair")}
-    ${fact("Payments", `${approving} of ${masternodes.length}`, shared ? "of this network's masternodes approve them" : "masternodes approve them")}
+    ${paymentsStopped ? fact("Payments", "Stopped", `finality needs the approval of ${chain.quorum ?? "–"} masternodes`) : fact("Payments", `${approving} of ${masternodes.length}`, shared ? "of this network's masternodes approve them" : "masternodes approve them")}
     ${fact("Missed slots", html`<span id="missed">${chain.missedSlots ?? 0}</span>`, "since the first block")}
     ${fact("Version", html`<span id="version">${status.version ?? "–"}</span>`, status.image ?? "")}
   </dl>`;
@@ -24,6 +24,7 @@ function facts({status, spare, approving, masternodes}) {
 
 function state(one, restarting) {
   if (one.ready) return mark(true, "ready");
+  if (one.off) return switchedOff(one.off);
   if (restarting.includes(one.name)) return html`<span class="mark expected">restarting</span>`;
   return html`${mark(false, "", one.answers ? "not ready" : "unreachable")} <span class="quiet">${one.reason}</span>`;
 }
@@ -32,18 +33,18 @@ const rows = (masternodes, restarting) => masternodes.map(one => html`
   <tr>
     <th scope="row">${masternodeLink(one.name)}</th>
     <td>${state(one, restarting)}</td>
-    <td>${one.tier}</td>
+    <td class="minor">${one.tier}</td>
     <td>${one.version}</td>
-    <td><span class="hash" title=${one.commit}>${shortCommit(one.commit)}</span></td>
+    <td class="minor"><span class="hash short" title=${one.commit}>${shortCommit(one.commit)}</span></td>
     <td class="number">${one.answers ? one.height : ""}</td>
-    <td>${one.headHash ? hashLink("blocks", one.headHash) : ""}</td>
-    <td class="number">${one.answers ? one.peers : ""}</td>
+    <td class="minor">${one.headHash ? hashLink("blocks", one.headHash) : ""}</td>
+    <td class="number minor">${one.answers ? one.peers : ""}</td>
   </tr>`);
 
 const table = (masternodes, restarting) => html`
   <div class="wide"><table>
-    <thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col">Tier</th><th scope="col">Version</th><th scope="col">Commit</th>
-      <th scope="col" class="number">Height</th><th scope="col">Latest block</th><th scope="col" class="number">Peers</th></tr></thead>
+    <thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col" class="minor">Tier</th><th scope="col">Version</th><th scope="col" class="minor">Commit</th>
+      <th scope="col" class="number">Height</th><th scope="col" class="minor">Latest block</th><th scope="col" class="number minor">Peers</th></tr></thead>
     <tbody>${rows(masternodes, restarting)}</tbody>
   </table></div>`;
 

@@ -50,6 +50,25 @@ class DiagnosisTest {
         assertThat(diagnosis.advice()).contains(advice);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    2 | BlocksAdvancing | False   | QuorumLost      | a b     | The chain has halted, because 2 masternodes are stopped.
+                    0 | BlocksAdvancing | Unknown | NoAnswer        | a b c d | The chain has halted, because 4 masternodes are stopped.
+                    1 | BlocksAdvancing | False   | QuorumLost      | a       | The chain has halted.
+                    3 | Degraded        | True    | MasternodesDown | a       | Blocks and payments continue, but a is stopped.
+                    """)
+    void stoppedMasternodesAreTheCauseIfStartingThemIsTheCure(
+            int live, String type, String holds, String reason, String stopped, String sentence) {
+        Condition trouble =
+                new ConditionBuilder().withType(type).withStatus(holds).withReason(reason).build();
+        TimeNetworkStatus status = status(live, live, 4, 3).conditions(List.of(trouble)).build();
+
+        assertThat(diagnosis(status, stopped.split(" ", -1)).sentence()).isEqualTo(sentence);
+    }
+
     @Test
     void onASharedChainTheMasternodesOfAllOwnersCount() {
         assertThat(diagnosis(status(2, 7, 7, 5).build()).sentence())
@@ -119,7 +138,7 @@ class DiagnosisTest {
                                 .withMasternodes(live, 0, List.of(), null));
     }
 
-    private static Diagnosis diagnosis(TimeNetworkStatus status) {
-        return Diagnosis.of("testnet", new HealthSummary(status));
+    private static Diagnosis diagnosis(TimeNetworkStatus status, String... stopped) {
+        return Diagnosis.of("testnet", new HealthSummary(status), List.of(stopped));
     }
 }

@@ -65,6 +65,16 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     }
 
     @Override
+    public List<String> stopped() {
+        return network.stoppedNodes();
+    }
+
+    @Override
+    public String commandOptions() {
+        return network.arguments();
+    }
+
+    @Override
     public void change(NetworkChange change) throws IOException, RefusedException {
         NetworkFolder folder = network.folder();
         try (StateLock _ = folder.acquireCommandLock()) {

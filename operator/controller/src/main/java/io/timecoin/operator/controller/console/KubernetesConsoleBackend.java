@@ -104,6 +104,17 @@ public record KubernetesConsoleBackend(KubernetesClient client, String namespace
                                         .formatted(name, names.peerService(), namespace, port)));
     }
 
+    /** A cluster restarts a Pod that was stopped. */
+    @Override
+    public List<String> stopped() {
+        return List.of();
+    }
+
+    @Override
+    public String commandOptions() {
+        return " -n %s --on current --namespace %s".formatted(names.network(), namespace);
+    }
+
     /** Returns once the operator has changed the spec. */
     @Override
     public void change(NetworkChange change) throws InterruptedIOException, RefusedException {

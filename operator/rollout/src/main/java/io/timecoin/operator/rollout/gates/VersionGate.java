@@ -126,10 +126,7 @@ final class VersionGate implements Gate {
                                         NO_MASTERNODE)
                         : "";
         return context.network().liveness(masternode) == NodeLiveness.DOWN
-                ? new Verdict.Fail(
-                        Silence.confirmedByPeers(name) + doubt,
-                        false,
-                        foreign)
+                ? new Verdict.Fail(Silence.confirmedByPeers(name) + doubt, false, foreign)
                 : new Verdict.Unknown(
                         name + " does not answer: " + cause(masternode) + doubt, foreign);
     }

@@ -1,0 +1,55 @@
+package io.timecoin.console.page;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.platform.health.RolloutProgress;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.RolloutPause;
+import java.util.Optional;
+
+/**
+ * A rollout that a user has paused, which is no fault.
+ *
+ * @param progress empty if it was paused before it began
+ */
+record ManualPause(Optional<RolloutProgress> progress) {
+    static Optional<ManualPause> of(HealthSummary health) {
+        return RolloutPause.isManual(health.status())
+                ? Optional.of(new ManualPause(health.rolloutProgress()))
+                : Optional.empty();
+    }
+
+    /** Whether a condition only reports that changes wait. That of a rollback also names the failure. */
+    boolean explains(Condition condition) {
+        return ConditionType.ROLLOUT_COMPLETE.matches(condition)
+                ? !isRollback()
+                : ConditionReason.SCALING.matches(condition);
+    }
+
+    Diagnosis diagnosis() {
+        String what =
+                progress.map(RolloutProgress::rollout)
+                        .map(this::describe)
+                        .orElse("The rollout is paused before its first wave.");
+        return new Diagnosis(
+                what + " Blocks and payments continue.",
+                "To continue, press Resume on the Rollout page, or set spec.rollout.paused to false.");
+    }
+
+    private String describe(RolloutStatus rollout) {
+        return "The %s of %s is paused %s."
+                .formatted(
+                        isRollback() ? "rollback" : "rollout",
+                        rollout.image(),
+                        rollout.wave() == 0
+                                ? "before its first wave"
+                                : "at wave %d of %d".formatted(rollout.wave(), rollout.waves()));
+    }
+
+    private boolean isRollback() {
+        return progress.filter(now -> now.stage() == RolloutProgress.Stage.ROLLING_BACK)
+                .isPresent();
+    }
+}
