@@ -8,10 +8,13 @@ import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.verify.CopyVerdict;
+import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.slf4j.event.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,7 +55,7 @@ public final class ArchiveCommand implements Callable<Integer> {
         }
         DataOwner.require(directory.resolve("mirror"), spec);
         NodeConfig config = options.readMirror(directory.resolve("mirror"));
-        StartupLog.configure(config.log());
+        configureLog(config.log());
         ChainMirror mirror = ChainMirror.open(config);
         long height = mirror.catchUp(STALL_TIMEOUT);
         Archive.Added made =
@@ -71,5 +74,17 @@ public final class ArchiveCommand implements Callable<Integer> {
                 .getOut()
                 .println(made.directory() + ": verified backup up to height " + height);
         return NodeExitCode.STOPPED;
+    }
+
+    /** A scheduled run keeps the log of the temporary node. A person gets its warnings, and one line for the rest. */
+    private void configureLog(NodeConfig.Log log) {
+        boolean isWatched =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        if (isWatched && log.level() == Level.INFO) {
+            StartupLog.configure(new NodeConfig.Log(log.format(), Level.WARN));
+            spec.commandLine().getErr().println("fetching new blocks from the peers");
+        } else {
+            StartupLog.configure(log);
+        }
     }
 }

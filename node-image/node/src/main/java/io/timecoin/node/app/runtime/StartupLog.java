@@ -3,6 +3,7 @@ package io.timecoin.node.app.runtime;
 import ch.qos.logback.classic.Level;
 import io.timecoin.node.app.config.ListenAddress;
 import io.timecoin.node.app.config.NodeConfig;
+import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.log.LogConfigurator;
@@ -58,7 +59,8 @@ public final class StartupLog {
                                         "this node prunes old blocks: if all nodes do, a new"
                                                 + " node can only start from a backup or snapshot;"
                                                 + " keep at least one node unpruned"));
-        if (!membership.registered().contains(setup.signer().publicKey())) {
+        // A mirror has a key of its own, which is never registered.
+        if (setup.role() != NodeRole.MIRROR && !membership.registered().contains(setup.signer().publicKey())) {
             LOG.atWarn()
                     .addKeyValue("publicKey", setup.signer().publicKey())
                     .log(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.app.Main;
 import io.timecoin.node.app.runtime.TestNode;
+import io.timecoin.node.log.RecordedLog;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.backup.Archive;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class ArchiveAtGenesisTest {
         TestNode node = nodes.getFirst();
         Path archive = directory.resolve("archive");
         node.start();
-        try {
+        try (RecordedLog log = new RecordedLog("node")) {
             TestNode.connect(nodes);
 
             int code =
@@ -34,6 +35,9 @@ class ArchiveAtGenesisTest {
                                     node.configFile().toString());
 
             assertThat(code).isZero();
+            assertThat(log.lines())
+                    .anyMatch(line -> line.contains("node started"))
+                    .noneMatch(line -> line.contains("not a masternode"));
         } finally {
             node.stop();
         }
