@@ -6,10 +6,13 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.WalletQueries;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.wallet.Coin;
+import io.timecoin.wallet.LargestCoins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Lists the spendable coins of addresses through a node's RPC. */
 public record NodeCoins(RpcClient node) {
@@ -27,10 +30,53 @@ public record NodeCoins(RpcClient node) {
                 Calls.UNSPENT_PAGE,
                 (Optional<Unspent> last) -> page(owner, minConfirmations, last),
                 all::add);
-        return all.stream()
-                .filter(Unspent::spendable)
+        return spendable(all, Set.of());
+    }
+
+    /**
+     * Returns spendable coins, largest first, and stops reading once they can pay an amount with its fee. If they cannot, they are
+     * the largest of all.
+     *
+     * @param amount units of 10^-8 TIME
+     * @param skip the coins that must not be spent
+     */
+    public List<Coin> enough(Address owner, int minConfirmations, long amount, Set<OutPoint> skip)
+            throws RpcException, InterruptedException {
+        LargestCoins found = new LargestCoins();
+        List<Unspent> page = firstPage(owner, minConfirmations);
+        int size = LargestCoins.FIRST_PAGE;
+        found.addAll(spendable(page, skip));
+        while (page.size() >= size && !found.cover(amount)) {
+            page = page(owner, minConfirmations, Optional.of(page.getLast()));
+            size = Calls.UNSPENT_PAGE;
+            found.addAll(spendable(page, skip));
+        }
+        return found.coins();
+    }
+
+    private static List<Coin> spendable(List<Unspent> outputs, Set<OutPoint> skip) {
+        return outputs.stream()
+                .filter(output -> output.spendable() && !skip.contains(output.outpoint()))
                 .map(output -> new Coin(output.outpoint(), output.units(), output.owner()))
                 .toList();
+    }
+
+    private List<Unspent> firstPage(Address owner, int confirmations)
+            throws RpcException, InterruptedException {
+        try {
+            return node.call(
+                    Calls.unspent(
+                            List.of(owner),
+                            confirmations,
+                            Optional.empty(),
+                            LargestCoins.FIRST_PAGE));
+        } catch (RpcException e) {
+            if (e.code() == INVALID_PARAMETER) {
+                // A node of version 1.0 takes no page size.
+                return page(owner, confirmations, Optional.empty());
+            }
+            throw e;
+        }
     }
 
     private List<Unspent> page(Address owner, int confirmations, Optional<Unspent> last)

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -55,8 +56,12 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
     public PendingSpend prepare(List<Address> receivers, long units)
             throws WalletException, RpcException, InterruptedException {
         Address own = key.address(genesis.type());
-        List<Coin> coins = BusyRetry.call(BusyRetry.TIMEOUT, () -> new NodeCoins(node).of(own, 0));
-        Payment payment = CoinSelection.pay(coins, Math.multiplyExact(units, receivers.size()));
+        long total = Math.multiplyExact(units, receivers.size());
+        List<Coin> coins =
+                BusyRetry.call(
+                        BusyRetry.TIMEOUT,
+                        () -> new NodeCoins(node).enough(own, 0, total, Set.of()));
+        Payment payment = CoinSelection.pay(coins, total);
         List<TxOutput> outputs = new ArrayList<>();
         receivers.forEach(receiver -> outputs.add(Spending.output(units, receiver)));
         if (payment.change() > 0) {

@@ -2,6 +2,7 @@ package io.timecoin.timenet.local;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
+import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.LocalNodes;
@@ -350,9 +351,9 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
                 DataDeletion.delete(folder.path(), folder.allNodes());
             }
         }
-        keys.map(
-                        "keys that may own coins are kept in %s; time-cli wallet import FILE adds one to a wallet"
-                                ::formatted)
+        keys.map(kept ->
+                        "keys that may own coins are kept in %s; time-cli wallet import %s adds them to a wallet"
+                                .formatted(kept, PrintedCommand.quote(kept.toString())))
                 .ifPresent(context.terminal()::printErr);
         return data
                 ? name() + " is down and removed"

@@ -60,7 +60,8 @@ public final class StartupLog {
                                                 + " node can only start from a backup or snapshot;"
                                                 + " keep at least one node unpruned"));
         // A mirror has a key of its own, which is never registered.
-        if (setup.role() != NodeRole.MIRROR && !membership.registered().contains(setup.signer().publicKey())) {
+        if (setup.role() != NodeRole.MIRROR
+                && !membership.registered().contains(setup.signer().publicKey())) {
             LOG.atWarn()
                     .addKeyValue("publicKey", setup.signer().publicKey())
                     .log(
