@@ -111,7 +111,7 @@ public record RecoveryRun(
                         ? preview(nodes, genesis, counted.survivors(), exchange)
                         : Optional.empty();
         RecoveryAssessment assessment = counted.with(plan);
-        assessment.lines().forEach(terminal::print);
+        terminal.printText(String.join("\n", assessment.lines()));
         if (options.dryRun()) {
             terminal.printText(
                     "\nNothing was changed. To recover, repeat the command without --dry-run"

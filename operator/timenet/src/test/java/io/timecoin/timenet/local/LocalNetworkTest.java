@@ -156,6 +156,22 @@ class LocalNetworkTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLogThatWasMovedIsFoundWhileItsMasternodeRuns() throws IOException {
+        Path moved = Files.move(gold.log(), scratch.resolve("rotated"));
+        Files.createFile(gold.log());
+
+        assertThat(Files.isSameFile(gold.currentLog(), moved)).isTrue();
+
+        NodeProcesses.kill(gold);
+        NodeProcesses.stopAndWait(gold, Instant.now());
+        Files.delete(gold.log());
+        assertThatThrownBy(() -> network.showLog("gold-0", false))
+                .hasMessageEndingWith(
+                        "was moved or deleted; gold-0 begins a new one at its next start");
+    }
+
+    @Test
     void aMasternodeWithoutARecordEndsToo() {
         ProcessHandle running = gold.running().orElseThrow();
         StateFiles.delete(gold.path().resolve("process.json"));
