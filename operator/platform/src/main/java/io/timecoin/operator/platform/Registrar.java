@@ -6,6 +6,7 @@ import io.timecoin.api.Results.KnownTransaction;
 import io.timecoin.api.Results.OutputState;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletCalls;
 import io.timecoin.api.WalletQueries;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
@@ -27,6 +28,7 @@ import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.Spending;
+import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import java.time.InstantSource;
 import java.util.List;
@@ -136,19 +138,33 @@ public final class Registrar {
                 requireConsent(name, cold.get(), annotations);
             }
             KeyedMasternode joining = new KeyedMasternode(masternode, key.publicKey());
+            long collateral = joining.member(genesis.type()).tier().collateral();
+            Optional<Long> balance = balance();
+            if (balance.isPresent() && balance.get() < collateral) {
+                // Listing would read every coin in vain, at each attempt.
+                requireCoins(balance.get(), collateral, masternode);
+            }
+            List<Coin> coins = coins(name, collateral);
             try {
-                join(joining, key, cold.orElse(owner));
+                join(joining, key, cold.orElse(owner), coins);
             } catch (WalletException e) {
-                requireCoins(joining.member(genesis.type()).tier().collateral(), masternode);
+                long listed = coins.stream().mapToLong(Coin::value).sum();
+                boolean isComplete = coins.size() < Wallet.MAX_PENDING_COINS;
+                requireCoins(isComplete ? listed : balance.orElse(listed), collateral, masternode);
                 throw e;
             }
         });
     }
 
+    /** Returns what the funding key can spend, in units; empty if the node is too old to tell without listing the coins. */
+    private Optional<Long> balance() throws RpcException, InterruptedException {
+        return node.callIfSupported(WalletCalls.summary(List.of(owner)))
+                .map(summary -> summary.addresses().getFirst().spendable().units());
+    }
+
     /** Also names the amount for the rest of the pool, whose masternodes register in order, so that one payment suffices. */
-    private void requireCoins(long collateral, Masternodes.Desired masternode)
-            throws RefusedException, RpcException, InterruptedException {
-        long spendable = coins(masternode.name()).stream().mapToLong(Coin::value).sum();
+    private void requireCoins(long spendable, long collateral, Masternodes.Desired masternode)
+            throws RefusedException {
         long each = collateral + Fees.least(collateral) + RESERVE;
         if (spendable < each) {
             int left = masternode.pool().replicas() - masternode.ordinal();
@@ -281,12 +297,13 @@ public final class Registrar {
         return false;
     }
 
-    private void join(KeyedMasternode masternode, MasternodeKey key, Address holder)
+    private void join(
+            KeyedMasternode masternode, MasternodeKey key, Address holder, List<Coin> coins)
             throws RefusedException, RpcException, WalletException, InterruptedException {
         Member member = masternode.member(genesis.type());
         signAndSend(
                 masternode.name(),
-                coins(masternode.name()),
+                coins,
                 member.tier().collateral(),
                 holder,
                 first -> MembershipRecord.join(member, holder, genesis.hash(), first, signer(key)));
@@ -297,7 +314,7 @@ public final class Registrar {
         Optional<Coin> collateral = collateral(masternode);
         signAndSend(
                 masternode,
-                collateral.isPresent() ? List.of(collateral.get()) : coins(masternode),
+                collateral.isPresent() ? List.of(collateral.get()) : coins(masternode, 0),
                 0,
                 owner,
                 first -> MembershipRecord.leave(genesis.hash(), first, signer(key)));
@@ -352,8 +369,12 @@ public final class Registrar {
         }
     }
 
-    /** Uses only coins in blocks: a restarted node may have lost the outputs of unconfirmed final transactions. */
-    private List<Coin> coins(String masternode) throws RpcException, InterruptedException {
+    /**
+     * Reads coins until they cover an amount and its fee. Uses only coins in blocks: a restarted node may have lost the
+     * outputs of unconfirmed final transactions.
+     */
+    private List<Coin> coins(String masternode, long amount)
+            throws RpcException, InterruptedException {
         Set<OutPoint> promised =
                 sent.all().entrySet().stream()
                         .filter(other -> !other.getKey().equals(masternode))
@@ -361,8 +382,7 @@ public final class Registrar {
                         .filter(transaction -> permanentFault(transaction).isEmpty())
                         .flatMap(transaction -> transaction.spends().stream())
                         .collect(Collectors.toUnmodifiableSet());
-        return new NodeCoins(node)
-                .of(owner, 1).stream().filter(coin -> !promised.contains(coin.outpoint())).toList();
+        return new NodeCoins(node).enough(owner, 1, amount, promised);
     }
 
     /** Returns the collateral that the masternode's last transaction locked, if the funding key can still spend it. */

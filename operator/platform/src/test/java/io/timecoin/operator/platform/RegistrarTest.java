@@ -17,6 +17,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.wallet.CoinSelection;
+import io.timecoin.wallet.LargestCoins;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Payment;
 import io.timecoin.wallet.PendingSpend;
@@ -169,9 +170,38 @@ class RegistrarTest {
     }
 
     @Test
-    void withoutTheCoinsItSaysWhereTheyAreMissingAndSignsNothing() throws Exception {
+    void ofALargeAddressOnlyTheFirstCoinsAreRead() throws Exception {
+        chain.reward(owner.toString(), 3 * LargestCoins.FIRST_PAGE, 10 * TIME);
+
+        assertThat(register(BRONZE)).isEmpty();
+        assertThat(deregister("bronze-0")).isEmpty();
+
+        assertThat(chain.listed()).isEqualTo(2 * LargestCoins.FIRST_PAGE);
+    }
+
+    @Test
+    void theOneLargeCoinIsFoundAmongManySmallOnes() throws Exception {
+        stop();
+        start(1);
+        chain.reward(owner.toString(), 2 * LargestCoins.FIRST_PAGE, TIME / 100);
+
+        assertThat(register(BRONZE).orElseThrow().message()).endsWith("has 21 TIME");
+        assertThat(chain.listed()).as("while the balance is too low").isZero();
+
+        chain.reward(owner.toString(), 1, 2_000 * TIME);
+
+        assertThat(register(BRONZE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutTheCoinsItSaysWhereTheyAreMissingAndSignsNothing(boolean isNodeOld)
+            throws Exception {
         stop();
         start(900, 50);
+        if (isNodeOld) {
+            chain.withoutSummaries();
+        }
 
         Optional<RegistrationBlocker> obstacle = register(BRONZE);
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.timecoin.api.Amounts;
+import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
@@ -19,6 +20,7 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
@@ -31,6 +33,7 @@ import io.timecoin.stub.JsonRpcStub.Refusal;
 import io.timecoin.stub.StubServer;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,8 @@ public final class ScriptedChain implements AutoCloseable {
     private long height;
     private boolean busy;
     private boolean rejecting;
+    private boolean summarizes = true;
+    private int listed;
 
     public ScriptedChain(Genesis genesis) throws IOException {
         this.genesis = genesis;
@@ -126,6 +131,23 @@ public final class ScriptedChain implements AutoCloseable {
         rejecting = now;
     }
 
+    /** Makes the node one of a release without {@code getaddresssummary}. */
+    synchronized void withoutSummaries() {
+        summarizes = false;
+    }
+
+    /** Gives an address coins of one value in units, as rewards would. */
+    synchronized void reward(String address, int coins, long value) {
+        List<TxOutput> outputs =
+                Collections.nCopies(coins, new TxOutput(value, Bytes.utf8(address)));
+        Utxo.createdBy(new Transaction(1, List.of(), outputs, 0, height)).forEach(this::add);
+    }
+
+    /** The number of coins that {@code listunspent} has returned so far. */
+    synchronized int listed() {
+        return listed;
+    }
+
     private void add(Utxo utxo) {
         unspent.put(utxo.outpoint(), utxo);
     }
@@ -141,7 +163,12 @@ public final class ScriptedChain implements AutoCloseable {
             case "getgenesis" ->
                     JSON.createObjectNode().set("settings", JSON.readTree(genesis.toJson()));
             case "getrules" -> JSON.createObjectNode().put("inForce", RuleSet.SECOND.number());
-            case "listunspent" -> unspent(parameters.path(2).path(0).asText());
+            case "listunspent" ->
+                    unspent(
+                            parameters.path(2).path(0).asText(),
+                            parameters.path(3).asInt(Calls.UNSPENT_PAGE),
+                            parameters.path(4).asText());
+            case "getaddresssummary" -> summary(parameters.path(0).path(0).asText());
             case "getmasternode" -> masternode(PublicKey.fromHex(parameters.path(0).asText()));
             case "sendrawtransaction" -> send(parameters.path(0).asText());
             case "gettransaction" -> transaction(Hash.fromHex(parameters.path(0).asText()));
@@ -154,10 +181,33 @@ public final class ScriptedChain implements AutoCloseable {
         };
     }
 
-    private JsonNode unspent(String address) {
+    private JsonNode summary(String address) throws Refusal {
+        if (!summarizes) {
+            throw new Refusal("{\"code\": -32601, \"message\": \"Method not found\"}");
+        }
+        ObjectNode json = JSON.createObjectNode().put("height", height);
+        json.putArray("held");
+        ObjectNode totals = json.putArray("addresses").addObject().put("address", address);
+        for (String total : List.of("confirmed", "spendable", "collateral", "locked")) {
+            totals.putObject(total).put("amount", 0).put("coins", 0);
+        }
+        totals.withObjectProperty("spendable")
+                .put("amount", Amounts.decimal(spendable(address).mapToLong(Utxo::value).sum()))
+                .put("coins", spendable(address).count());
+        return json;
+    }
+
+    private Stream<Utxo> spendable(String address) {
+        return unspent.values().stream()
+                .filter(utxo -> utxo.address().equals(address) && !isPromised(utxo.outpoint()));
+    }
+
+    private JsonNode unspent(String address, int limit, String after) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        unspent.values().stream()
-                .filter(utxo -> utxo.address().equals(address) && !isPromised(utxo.outpoint()))
+        spendable(address)
+                .dropWhile(utxo -> !after.isEmpty() && !utxo.outpoint().toString().equals(after))
+                .skip(after.isEmpty() ? 0 : 1)
+                .limit(limit)
                 .forEach(utxo ->
                         list.addObject()
                                 .put("address", address)
@@ -165,6 +215,7 @@ public final class ScriptedChain implements AutoCloseable {
                                 .put("spendable", true)
                                 .put("txid", utxo.outpoint().txid().toHex())
                                 .put("vout", utxo.outpoint().vout()));
+        listed += list.size();
         return list;
     }
 
