@@ -1,6 +1,9 @@
 package io.timecoin.wallet;
 
-import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -11,12 +14,14 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Converts a wallet to and from the JSON that is stored encrypted in its file. */
+/** Converts a wallet to and from the JSON that is stored encrypted in its file. Orders and transactions are converted one by one, because a tree of all would not fit the heap. */
 final class WalletCodec {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -31,30 +36,52 @@ final class WalletCodec {
                         .put("derived", wallet.derived());
         var imported = root.putArray("imported");
         wallet.imported().forEach(seed -> imported.add(seed.toHex()));
-        var pending = root.putArray("pending");
-        for (PendingSpend spend : wallet.pending()) {
-            pending.addObject()
-                    .put("transaction", Bincode.encode(spend.transaction()).toHex())
-                    .put("signedAt", spend.signedAt());
-        }
         var labels = root.putObject("labels");
         wallet.book().labels().forEach((address, label) -> labels.put(address.toString(), label));
         var watched = root.putArray("watched");
         wallet.book().watched().forEach(address -> watched.add(address.toString()));
-        ArrayNode orders = root.putArray("orders");
-        wallet.orders().forEach(order -> write(order, orders.addObject()));
-        try {
-            return JSON.writeValueAsBytes(root);
-        } catch (JacksonException e) {
-            throw new IllegalStateException("a tree can always be written", e);
+        try (ByteArrayBuilder bytes = new ByteArrayBuilder()) {
+            try (JsonGenerator json = JSON.createGenerator(bytes)) {
+                json.writeStartObject();
+                for (Map.Entry<String, JsonNode> field : root.properties()) {
+                    json.writeObjectField(field.getKey(), field.getValue());
+                }
+                json.writeArrayFieldStart("pending");
+                for (PendingSpend spend : wallet.pending()) {
+                    json.writeTree(
+                            JSON.createObjectNode()
+                                    .put("transaction", Bincode.encode(spend.transaction()).toHex())
+                                    .put("signedAt", spend.signedAt()));
+                }
+                json.writeEndArray();
+                json.writeArrayFieldStart("orders");
+                for (Order order : wallet.orders()) {
+                    json.writeTree(toJson(order));
+                }
+                json.writeEndArray();
+                json.writeEndObject();
+            }
+            return bytes.toByteArray();
+        } catch (IOException e) {
+            throw new IllegalStateException("memory can always be written", e);
         }
     }
 
     /** @throws IllegalArgumentException if the JSON is not a valid wallet */
     static Wallet read(byte[] json) {
-        JsonNode root;
-        try {
-            root = JSON.readTree(json);
+        ObjectNode root = JSON.createObjectNode();
+        List<PendingSpend> pending = List.of();
+        List<Order> orders = List.of();
+        try (JsonParser parser = JSON.createParser(json)) {
+            parser.nextToken();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                switch (name) {
+                    case "pending" -> pending = elements(parser, WalletCodec::spend);
+                    case "orders" -> orders = elements(parser, WalletCodec::order);
+                    default -> root.set(name, JSON.readTree(parser));
+                }
+            }
         } catch (IOException e) {
             throw new IllegalArgumentException("not JSON", e);
         }
@@ -65,12 +92,24 @@ final class WalletCodec {
                 new Mnemonic(Bytes.fromHex(root.path("entropy").asText())),
                 root.path("derived").asInt(),
                 texts(root.path("imported")).stream().map(Bytes::fromHex).toList(),
-                root.path("pending").valueStream().map(WalletCodec::spend).toList(),
+                pending,
                 book(root),
-                root.path("orders").valueStream().map(WalletCodec::order).toList());
+                orders);
     }
 
-    private static void write(Order order, ObjectNode json) {
+    private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader) throws IOException {
+        if (!array.isExpectedStartArrayToken()) {
+            throw new IllegalArgumentException(array.currentName() + " is not a list");
+        }
+        List<T> elements = new ArrayList<>();
+        while (array.nextToken() != JsonToken.END_ARRAY) {
+            elements.add(reader.apply(JSON.readTree(array)));
+        }
+        return elements;
+    }
+
+    private static ObjectNode toJson(Order order) {
+        ObjectNode json = JSON.createObjectNode();
         order.id().ifPresent(id -> json.put("id", id));
         json.put("sweep", order.sweep());
         write(order.recipients(), json.putArray("to"));
@@ -83,6 +122,7 @@ final class WalletCodec {
                             .put("fee", part.fee())
                             .putArray("to"));
         }
+        return json;
     }
 
     private static void write(List<Recipient> recipients, ArrayNode json) {

@@ -2,17 +2,20 @@ package io.timecoin.wallet;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.wallet.WalletException.Reason;
+import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +37,10 @@ public final class WalletFile implements AutoCloseable {
     private static final String CIPHER = "AES-256-GCM";
     private static final int MIN_PASSPHRASE = 8;
 
-    /** Maximum file size in bytes: enough for a pending sweep of half a million coins, or as many payment IDs. */
+    /** Maximum file size in bytes. A wallet within the limits of {@link Wallet} needs about a quarter of it. */
     private static final int MAX_SIZE = 256 << 20;
+
+    private static final String CONTENT = "content";
 
     private static final JsonMapper JSON =
             new JsonMapper(
@@ -257,7 +262,7 @@ public final class WalletFile implements AutoCloseable {
         try {
             byte[] content =
                     cipher.decrypt(
-                            bytes(json.path("content")),
+                            json.path(CONTENT) instanceof BinaryNode binary ? binary.binaryValue() : new byte[0],
                             bytes(json.path("nonce")),
                             header.toBytes());
             return Optional.of(
@@ -317,9 +322,7 @@ public final class WalletFile implements AutoCloseable {
     private void store(Wallet content) throws IOException {
         byte[] nonce = WalletCipher.random(WalletCipher.NONCE_BYTES);
         byte[] encrypted = cipher.encrypt(WalletCodec.write(content), nonce, header.toBytes());
-        ObjectNode json =
-                header.toJson().put("nonce", base64(nonce)).put("content", base64(encrypted));
-        byte[] bytes = (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = withContent(header.toJson().put("nonce", base64(nonce)), encrypted);
         if (bytes.length > MAX_SIZE) {
             throw new IOException(
                     file
@@ -330,13 +333,35 @@ public final class WalletFile implements AutoCloseable {
         SafeFile.write(file, bytes);
     }
 
+    /** Returns the text of the file. The content is encoded in place, because it may take a quarter of the heap. */
+    private static byte[] withContent(ObjectNode json, byte[] encrypted) {
+        byte[] frame = (json.put(CONTENT, "").toPrettyString() + "\n").getBytes(StandardCharsets.US_ASCII);
+        int start = new String(frame, StandardCharsets.US_ASCII).lastIndexOf('"');
+        byte[] bytes = new byte[frame.length + 4 * Math.ceilDiv(encrypted.length, 3)];
+        int length = Base64.getEncoder().encode(encrypted, bytes);
+        System.arraycopy(bytes, 0, bytes, start, length);
+        System.arraycopy(frame, 0, bytes, 0, start);
+        System.arraycopy(frame, start, bytes, start + length, frame.length - start);
+        return bytes;
+    }
+
+    /** Reads the file, and decodes its content without holding the text. */
     private static JsonNode readJson(Path file) throws WalletException, IOException {
         try {
             if (Files.size(file) > MAX_SIZE) {
                 throw new WalletException(Reason.DAMAGED, file + " is too large for a wallet");
             }
-            return JSON.readTree(Files.readString(file, StandardCharsets.UTF_8));
-        } catch (JacksonException | CharacterCodingException e) {
+            ObjectNode json = JSON.createObjectNode();
+            try (InputStream in = Files.newInputStream(file);
+                    JsonParser parser = JSON.createParser(in)) {
+                parser.nextToken();
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    parser.nextToken();
+                    json.set(name, name.equals(CONTENT) ? BinaryNode.valueOf(parser.getBinaryValue()) : JSON.readTree(parser));
+                }
+            }
+            return json;
+        } catch (JacksonException | CharConversionException e) {
             throw new WalletException(
                     Reason.DAMAGED, file + " is not a wallet: it is not JSON text", e);
         }

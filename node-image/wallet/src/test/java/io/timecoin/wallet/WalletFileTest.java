@@ -3,6 +3,7 @@ package io.timecoin.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -55,6 +57,19 @@ class WalletFileTest {
             assertThat(file.wallet()).isEqualTo(expected);
             assertThat(file.wallet().keys()).hasSize(3);
             assertThat(file.wallet().reserved()).containsExactly(outpoint(1));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aContentBeyondTheJsonParsersDefaultLimitComesBack() throws Exception {
+        List<Bytes> seeds = Collections.nCopies(250_000, SEED);
+        Wallet large = new Wallet(NetworkType.TESTNET, Hash.ZERO, wallet().mnemonic(), 1, seeds, List.of(), AddressBook.EMPTY, List.of());
+        WalletFile.create(file(), large, PASSPHRASE, MemoryNode.CHEAP).close();
+
+        assertThat(Files.size(file())).isGreaterThan(StreamReadConstraints.DEFAULT_MAX_STRING_LEN);
+        try (WalletFile file = WalletFile.open(file(), PASSPHRASE)) {
+            assertThat(file.wallet()).isEqualTo(large);
         }
     }
 
