@@ -77,7 +77,7 @@ final class Join extends MembershipRequest {
                             + tier.wireName()
                             + "; nothing was sent");
         }
-        FinalRegistration newest = FinalRegistration.of(online, holdings, masternode.publicKey());
+        CurrentRegistration newest = CurrentRegistration.of(online, holdings, masternode.publicKey());
         Optional<Member> present = newest.masternode();
         Member member = member(online.wallet(), masternode, present);
         if (present.equals(Optional.of(member))) {
@@ -127,7 +127,7 @@ final class Join extends MembershipRequest {
             throws RpcException, InterruptedException {
         List<Member> queued = new ArrayList<>();
         holdings.entries().forEach(entry -> entry.masternode().ifPresent(queued::add));
-        for (MembershipRecord record : FinalRegistration.inMempool(online)) {
+        for (MembershipRecord record : CurrentRegistration.inMempool(online)) {
             if (record instanceof MembershipRecord.Join join) {
                 queued.add(join.member());
             }

@@ -55,7 +55,7 @@ final class Leave extends MembershipRequest {
 
     private Change byKey(OnlineWallet online, Holdings holdings, Signer key)
             throws RpcException, InterruptedException {
-        FinalRegistration newest = FinalRegistration.of(online, holdings, key.publicKey());
+        CurrentRegistration newest = CurrentRegistration.of(online, holdings, key.publicKey());
         Member member =
                 newest.masternode()
                         .orElseThrow(() ->
@@ -103,7 +103,7 @@ final class Leave extends MembershipRequest {
         }
         // The wallet may also hold the collateral of an earlier registration, which no longer
         // counts.
-        FinalRegistration newest = FinalRegistration.of(online, holdings, matching.getFirst());
+        CurrentRegistration newest = CurrentRegistration.of(online, holdings, matching.getFirst());
         if (newest.masternode().isEmpty() || newest.deposit().isEmpty()) {
             throw CommandException.badInput(
                     "%s has asked to leave already, or is registered with other collateral now%s; nothing was sent"

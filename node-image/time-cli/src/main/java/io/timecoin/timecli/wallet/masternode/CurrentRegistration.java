@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param deposit the collateral of that registration, if the wallet owns it
  * @param awaitsBlock whether the last change is in no block yet
  */
-record FinalRegistration(Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
+record CurrentRegistration(Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
     /** The newest transactions that are searched for registrations; each costs a call. */
     private static final int MEMPOOL_SCAN = 1_000;
 
@@ -37,7 +37,7 @@ record FinalRegistration(Optional<Member> masternode, Optional<Coin> deposit, bo
      * @param held the wallet's coins that are not spendable
      * @throws CommandException if a change is under way whose result cannot be known yet
      */
-    static FinalRegistration of(OnlineWallet online, Holdings held, PublicKey key)
+    static CurrentRegistration of(OnlineWallet online, Holdings held, PublicKey key)
             throws RpcException, InterruptedException {
         for (PendingSpend spend : online.wallet().pending()) {
             if (records(spend.transaction(), online.wallet())
@@ -57,7 +57,7 @@ record FinalRegistration(Optional<Member> masternode, Optional<Coin> deposit, bo
         Optional<WalletCalls.NewestRegistration> newest =
                 online.client().callIfSupported(WalletCalls.registration(key));
         if (newest.isPresent()) {
-            return new FinalRegistration(
+            return new CurrentRegistration(
                     newest.get().masternode(),
                     deposits.stream()
                             .filter(coin ->
@@ -70,7 +70,7 @@ record FinalRegistration(Optional<Member> masternode, Optional<Coin> deposit, bo
             throw CommandException.badInput(
                     "a change of this masternode awaits its block; nothing was sent. Repeat the command after the next block");
         }
-        return new FinalRegistration(registered(online, key), deposits.stream().findFirst(), false);
+        return new CurrentRegistration(registered(online, key), deposits.stream().findFirst(), false);
     }
 
     /** Follows a refusal that rests on this registration. */
