@@ -40,6 +40,20 @@ class MergeTest {
     }
 
     @Test
+    void aFeeThatRisesFarAboveTheConfirmedOneEndsTheMerge() {
+        shell.node().answer("listunspent", StubNode.coins(shell.address(), 50));
+        shell.node()
+                .answerWith(
+                        "getmempoolinfo",
+                        _ -> "{\"sizefee\":%d}".formatted(shell.err().contains("[y/N]") ? 1 : 0));
+
+        assertThat(shell.typing("y\n", "wallet", "merge", "--timeout", "0")).isEqualTo(1);
+
+        assertThat(shell.err()).contains("twice the amount that you confirmed");
+        assertThat(shell.node().submitted()).isEmpty();
+    }
+
+    @Test
     void aDryRunAndAFeeAboveTheMostSendNothing() {
         assertThat(shell.run("wallet", "merge", "--dry-run", "-o", "json")).isZero();
         assertThat(shell.out())

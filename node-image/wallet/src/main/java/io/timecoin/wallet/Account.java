@@ -217,17 +217,26 @@ public final class Account {
      * of their value.
      *
      * @param target the address for all coins; if empty, the coins of each address stay there
+     * @param patience how long to wait for crowded blocks to clear, before a step pays for its size instead
      * @param step calls {@link #send(PaymentPlan.Draft, Duration)}, or is {@link CoinMerge#simulation}
      * @throws WalletException if the target is not an address of this wallet
      */
-    public CoinMerge.Tally merge(Optional<Address> target, CoinMerge.Step step)
+    public CoinMerge.Tally merge(Optional<Address> target, Duration patience, CoinMerge.Step step)
             throws WalletException, NodeException, InterruptedException, IOException {
         if (target.isPresent() && !keys.containsKey(target.get())) {
             throw new WalletException(
                     WalletException.Reason.BAD_INPUT,
                     target.get() + " is not an address of this wallet; nothing was sent");
         }
-        return new CoinMerge(node, addresses(), file.wallet().reserved(), target, step, notices)
+        return new CoinMerge(
+                        node,
+                        pace,
+                        patience,
+                        addresses(),
+                        file.wallet().reserved(),
+                        target,
+                        step,
+                        notices)
                 .run();
     }
 

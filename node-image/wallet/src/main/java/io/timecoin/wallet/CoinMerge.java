@@ -7,6 +7,8 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +28,14 @@ public final class CoinMerge {
     /** Addresses that are listed together. Each may hold back a transaction's worth of coins in memory. */
     private static final int ADDRESSES_AT_ONCE = 100;
 
+    /** Coins that the minimum fee pays the size of, so that crowded blocks do not matter. */
+    private static final int SMALL_STEP = 5;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
     private final WalletNode node;
+    private final Pace pace;
+    private final Duration patience;
     private final List<Address> owners;
     private final Set<OutPoint> reserved;
     private final Optional<Address> target;
@@ -38,6 +47,9 @@ public final class CoinMerge {
 
     /** The results of the steps, which the listing may show again, and which are merged with each other last. */
     private final Map<OutPoint, Coin> results = new LinkedHashMap<>();
+
+    /** Whether blocks have stayed crowded for longer than this merge's own steps could cause. */
+    private boolean staysCrowded;
 
     private Tally tally = new Tally(0, 0, 0);
 
@@ -61,12 +73,16 @@ public final class CoinMerge {
 
     CoinMerge(
             WalletNode node,
+            Pace pace,
+            Duration patience,
             List<Address> owners,
             Set<OutPoint> reserved,
             Optional<Address> target,
             Step step,
             Consumer<String> notices) {
         this.node = node;
+        this.pace = pace;
+        this.patience = patience;
         this.owners = owners;
         this.reserved = reserved;
         this.target = target;
@@ -155,6 +171,9 @@ public final class CoinMerge {
         if (CoinSelection.sum(coins) / FeeBySize.VALUE_DIVISOR < Fees.MINIMUM) {
             return true;
         }
+        if (coins.size() > SMALL_STEP) {
+            awaitSpace();
+        }
         PaymentPlan.Draft draft = planner.sweep(coins, to).drafts().getFirst();
         Optional<Hash> txid = step.perform(draft, tally);
         if (txid.isPresent()) {
@@ -167,5 +186,16 @@ public final class CoinMerge {
                             tally.fee() + draft.fee());
         }
         return txid.isPresent();
+    }
+
+    /** A few steps crowd the next block. Waiting for it saves the fee by size, and leaves room for other payers. */
+    private void awaitSpace() throws NodeException, InterruptedException {
+        Instant deadline = pace.now().plus(staysCrowded ? Duration.ZERO : patience);
+        boolean isCrowded = node.needsFeeBySize();
+        while (isCrowded && pace.now().isBefore(deadline)) {
+            pace.sleep(POLL_INTERVAL);
+            isCrowded = node.needsFeeBySize();
+        }
+        staysCrowded = isCrowded;
     }
 }

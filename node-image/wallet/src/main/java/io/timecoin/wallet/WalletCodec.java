@@ -74,7 +74,9 @@ final class WalletCodec {
         List<Order> orders = List.of();
         try (JsonParser parser = JSON.createParser(json)) {
             parser.nextToken();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextFieldName();
+                    name != null;
+                    name = parser.nextFieldName()) {
                 parser.nextToken();
                 switch (name) {
                     case "pending" -> pending = elements(parser, WalletCodec::spend);
@@ -97,7 +99,8 @@ final class WalletCodec {
                 orders);
     }
 
-    private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader) throws IOException {
+    private static <T> List<T> elements(JsonParser array, Function<JsonNode, T> reader)
+            throws IOException {
         if (!array.isExpectedStartArrayToken()) {
             throw new IllegalArgumentException(array.currentName() + " is not a list");
         }

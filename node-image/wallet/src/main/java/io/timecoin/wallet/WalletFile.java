@@ -262,7 +262,9 @@ public final class WalletFile implements AutoCloseable {
         try {
             byte[] content =
                     cipher.decrypt(
-                            json.path(CONTENT) instanceof BinaryNode binary ? binary.binaryValue() : new byte[0],
+                            json.path(CONTENT) instanceof BinaryNode binary
+                                    ? binary.binaryValue()
+                                    : new byte[0],
                             bytes(json.path("nonce")),
                             header.toBytes());
             return Optional.of(
@@ -335,7 +337,8 @@ public final class WalletFile implements AutoCloseable {
 
     /** Returns the text of the file. The content is encoded in place, because it may take a quarter of the heap. */
     private static byte[] withContent(ObjectNode json, byte[] encrypted) {
-        byte[] frame = (json.put(CONTENT, "").toPrettyString() + "\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] frame =
+                (json.put(CONTENT, "").toPrettyString() + "\n").getBytes(StandardCharsets.US_ASCII);
         int start = new String(frame, StandardCharsets.US_ASCII).lastIndexOf('"');
         byte[] bytes = new byte[frame.length + 4 * Math.ceilDiv(encrypted.length, 3)];
         int length = Base64.getEncoder().encode(encrypted, bytes);
@@ -355,9 +358,15 @@ public final class WalletFile implements AutoCloseable {
             try (InputStream in = Files.newInputStream(file);
                     JsonParser parser = JSON.createParser(in)) {
                 parser.nextToken();
-                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                for (String name = parser.nextFieldName();
+                        name != null;
+                        name = parser.nextFieldName()) {
                     parser.nextToken();
-                    json.set(name, name.equals(CONTENT) ? BinaryNode.valueOf(parser.getBinaryValue()) : JSON.readTree(parser));
+                    json.set(
+                            name,
+                            name.equals(CONTENT)
+                                    ? BinaryNode.valueOf(parser.getBinaryValue())
+                                    : JSON.readTree(parser));
                 }
             }
             return json;

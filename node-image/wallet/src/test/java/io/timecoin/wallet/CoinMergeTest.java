@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CoinMergeTest {
     private static final long TIME = MemoryNode.TIME;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
     private final List<String> notices = new ArrayList<>();
@@ -52,9 +54,10 @@ class CoinMergeTest {
         mint(second, 3);
         Coin frozen = node.mint(second, TIME);
         node.freeze(frozen);
-        CoinMerge.Tally simulated = account.merge(Optional.empty(), CoinMerge.simulation());
+        CoinMerge.Tally simulated =
+                account.merge(Optional.empty(), Duration.ZERO, CoinMerge.simulation());
 
-        CoinMerge.Tally done = account.merge(Optional.empty(), this::send);
+        CoinMerge.Tally done = account.merge(Optional.empty(), PATIENCE, this::send);
 
         assertThat(done)
                 .isEqualTo(new CoinMerge.Tally(4, 1_101, 4 * Fees.MINIMUM))
@@ -63,7 +66,7 @@ class CoinMergeTest {
                 .extracting(Coin::value)
                 .containsExactlyInAnyOrder(
                         1_100 * TIME - 3 * Fees.MINIMUM, 3 * TIME - Fees.MINIMUM);
-        assertThat(account.merge(Optional.empty(), this::send).transactions()).isZero();
+        assertThat(account.merge(Optional.empty(), PATIENCE, this::send).transactions()).isZero();
     }
 
     @Test
@@ -71,12 +74,13 @@ class CoinMergeTest {
         mint(first, 100);
         mint(second, 10);
 
-        assertThat(account.merge(Optional.of(first), this::send).fee())
+        assertThat(account.merge(Optional.of(first), PATIENCE, this::send).fee())
                 .isEqualTo(Math.ceilDiv(10 * TIME, 1_001));
         assertThat(node.outputs(account.addresses()))
                 .extracting(output -> output.coin().owner())
                 .containsExactly(first);
-        assertThatThrownBy(() -> account.merge(Optional.of(MemoryNode.stranger(1)), this::send))
+        assertThatThrownBy(() ->
+                        account.merge(Optional.of(MemoryNode.stranger(1)), PATIENCE, this::send))
                 .hasMessageContaining("not an address of this wallet");
     }
 
@@ -84,7 +88,7 @@ class CoinMergeTest {
     void aMergeThatCrashedIsContinuedAndTheFileHoldsOneStepAtMost() throws Exception {
         mint(first, 1_001);
         account.beforeSending(_ -> node.fail(() -> MemoryNode.Fault.CRASH));
-        assertThatThrownBy(() -> account.merge(Optional.empty(), this::send))
+        assertThatThrownBy(() -> account.merge(Optional.empty(), PATIENCE, this::send))
                 .isInstanceOf(MemoryNode.Crash.class);
         assertThat(file.wallet().pending()).hasSize(1);
         node.fail(() -> MemoryNode.Fault.NONE);
@@ -92,7 +96,7 @@ class CoinMergeTest {
         account.outbox().settle();
         account.beforeSending(_ -> assertThat(file.wallet().pending()).isEmpty());
 
-        account.merge(Optional.empty(), this::send);
+        account.merge(Optional.empty(), PATIENCE, this::send);
 
         assertThat(node.outputs(account.addresses())).hasSize(1);
         assertThat(file.wallet()).isEqualTo(MemoryNode.newWallet().withDerived(2));
@@ -103,10 +107,23 @@ class CoinMergeTest {
         mint(first, 20);
         mint(second, 20);
         node.crowdBlocks();
+        Instant start = node.now();
 
-        assertThat(account.merge(Optional.empty(), this::send).fee())
+        assertThat(account.merge(Optional.empty(), PATIENCE, this::send).fee())
                 .isBetween(Fees.forSize(40 * 144), Fees.forSize(42 * 144));
         assertThat(notices).hasSize(1);
+        assertThat(node.now())
+                .as("the virtual clock")
+                .isBetween(start.plus(PATIENCE), start.plus(PATIENCE).plusSeconds(1));
+    }
+
+    @Test
+    void aStepWaitsForBlocksThatAreCrowdedBrieflyAndPaysTheMinimum() throws Exception {
+        mint(first, 20);
+        node.crowdBlocksUntil(node.now().plus(PATIENCE.dividedBy(2)));
+
+        assertThat(account.merge(Optional.empty(), PATIENCE, this::send).fee())
+                .isEqualTo(Fees.MINIMUM);
     }
 
     @Test
@@ -114,7 +131,7 @@ class CoinMergeTest {
         node.mint(first, Fees.MINIMUM);
         node.mint(first, Fees.MINIMUM - 1);
 
-        assertThat(account.merge(Optional.empty(), this::send).transactions()).isZero();
+        assertThat(account.merge(Optional.empty(), PATIENCE, this::send).transactions()).isZero();
     }
 
     private void mint(Address owner, int coins) {

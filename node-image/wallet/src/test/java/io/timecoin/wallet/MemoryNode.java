@@ -77,7 +77,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     private final Map<Address, Long> received = new HashMap<>();
     private Supplier<Fault> faults = () -> Fault.NONE;
     private boolean quorum = true;
-    private boolean isCrowded;
+    private Instant crowdedUntil = Instant.MIN;
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
     private int minted;
     private int built;
@@ -106,12 +106,16 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
 
     /** From now on, a transaction that does not pay for its size is refused. */
     void crowdBlocks() {
-        isCrowded = true;
+        crowdBlocksUntil(Instant.MAX);
+    }
+
+    void crowdBlocksUntil(Instant end) {
+        crowdedUntil = end;
     }
 
     @Override
     public boolean needsFeeBySize() {
-        return isCrowded;
+        return now.isBefore(crowdedUntil);
     }
 
     Coin mint(Address owner, long value) {
@@ -222,7 +226,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         long fee =
                 transaction.spends().stream().map(unspent::get).mapToLong(Utxo::value).sum()
                         - transaction.outputs().stream().mapToLong(TxOutput::value).sum();
-        if (isCrowded && fee < Fees.forSize(Bincode.size(transaction))) {
+        if (needsFeeBySize() && fee < Fees.forSize(Bincode.size(transaction))) {
             return Optional.of(new Refusal(Refusal.Kind.TEMPORARY, "no space is left"));
         }
         mempool.put(transaction.txid(), transaction);

@@ -64,7 +64,16 @@ class WalletFileTest {
     @Tag("slow")
     void aContentBeyondTheJsonParsersDefaultLimitComesBack() throws Exception {
         List<Bytes> seeds = Collections.nCopies(250_000, SEED);
-        Wallet large = new Wallet(NetworkType.TESTNET, Hash.ZERO, wallet().mnemonic(), 1, seeds, List.of(), AddressBook.EMPTY, List.of());
+        Wallet large =
+                new Wallet(
+                        NetworkType.TESTNET,
+                        Hash.ZERO,
+                        wallet().mnemonic(),
+                        1,
+                        seeds,
+                        List.of(),
+                        AddressBook.EMPTY,
+                        List.of());
         WalletFile.create(file(), large, PASSPHRASE, MemoryNode.CHEAP).close();
 
         assertThat(Files.size(file())).isGreaterThan(StreamReadConstraints.DEFAULT_MAX_STRING_LEN);

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * @param deposit the collateral of that registration, if the wallet owns it
  * @param awaitsBlock whether the last change is in no block yet
  */
-record CurrentRegistration(Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
+record CurrentRegistration(
+        Optional<Member> masternode, Optional<Coin> deposit, boolean awaitsBlock) {
     /** The newest transactions that are searched for registrations; each costs a call. */
     private static final int MEMPOOL_SCAN = 1_000;
 
@@ -70,7 +71,8 @@ record CurrentRegistration(Optional<Member> masternode, Optional<Coin> deposit, 
             throw CommandException.badInput(
                     "a change of this masternode awaits its block; nothing was sent. Repeat the command after the next block");
         }
-        return new CurrentRegistration(registered(online, key), deposits.stream().findFirst(), false);
+        return new CurrentRegistration(
+                registered(online, key), deposits.stream().findFirst(), false);
     }
 
     /** Follows a refusal that rests on this registration. */

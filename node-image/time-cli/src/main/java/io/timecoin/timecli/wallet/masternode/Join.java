@@ -77,7 +77,8 @@ final class Join extends MembershipRequest {
                             + tier.wireName()
                             + "; nothing was sent");
         }
-        CurrentRegistration newest = CurrentRegistration.of(online, holdings, masternode.publicKey());
+        CurrentRegistration newest =
+                CurrentRegistration.of(online, holdings, masternode.publicKey());
         Optional<Member> present = newest.masternode();
         Member member = member(online.wallet(), masternode, present);
         if (present.equals(Optional.of(member))) {

@@ -60,6 +60,9 @@ public final class Merge extends WalletSubcommand {
     /** Why the merge has ended early, if it has. */
     private Optional<Stop> stop = Optional.empty();
 
+    /** The fee that the user was shown, in units of 10^-8 TIME. */
+    private Optional<Long> confirmedFee = Optional.empty();
+
     private record Stop(ExitCode code, String reason) {}
 
     public Merge(CliContext context) {
@@ -99,11 +102,15 @@ public final class Merge extends WalletSubcommand {
         CoinMerge.Tally cost =
                 account.merge(
                         target,
+                        Duration.ZERO,
                         (draft, before) -> {
                             online.progress()
                                     .accept("counting the cost: " + coins(before) + " so far");
                             return CoinMerge.simulation().perform(draft, before);
                         });
+        if (spending.showsCost(context.terminal(), output, wallet)) {
+            confirmedFee = Optional.of(cost.fee());
+        }
         return (cost.transactions() == 0 && !spending.isDryRun())
                 || spending.approve(json(cost), cost.fee(), context.terminal(), output, wallet);
     }
@@ -136,13 +143,16 @@ public final class Merge extends WalletSubcommand {
             throws WalletException, NodeException, InterruptedException, IOException {
         return account.merge(
                 target,
+                timeout,
                 (draft, before) -> {
-                    if (!spending.allows(before.fee() + draft.fee())) {
-                        stop =
-                                Optional.of(
-                                        new Stop(
-                                                ExitCode.FAILED,
-                                                "the next transaction would exceed --max-fee"));
+                    stop =
+                            exceededLimit(before.fee() + draft.fee())
+                                    .map(limit ->
+                                            new Stop(
+                                                    ExitCode.FAILED,
+                                                    "the next transaction would take the fees above "
+                                                            + limit));
+                    if (stop.isPresent()) {
                         return Optional.empty();
                     }
                     online.progress().accept(describe(before) + " so far");
@@ -158,6 +168,16 @@ public final class Merge extends WalletSubcommand {
                     outcome.forEach(this::note);
                     return outcome.keySet().stream().findFirst().filter(_ -> stop.isEmpty());
                 });
+    }
+
+    private Optional<String> exceededLimit(long fees) {
+        if (!spending.allows(fees)) {
+            return Optional.of("--max-fee");
+        }
+        // Coins that arrive meanwhile add a little to the fee; crowded blocks multiply it.
+        return confirmedFee
+                .filter(fee -> fees > 2 * fee)
+                .map(_ -> "twice the amount that you confirmed");
     }
 
     private void note(Hash txid, SpendOutcome outcome) {
