@@ -113,7 +113,7 @@ class GeneratedScenarioTest {
                                     "faultOfSignature",
                                     new Defect.Returns(Optional.empty()),
                                     Scenario.GENERATED,
-                                    "certificate is invalid|two certificates|without a quorum"),
+                                    "certificate is invalid|two certificates|without a quorum|leader has not proposed"),
                             Feature.FORGER),
                     new Planted(
                             new Defect(
@@ -229,7 +229,7 @@ class GeneratedScenarioTest {
                                     "a certificate of any former set counts",
                                     "node.finality.handover.LockHandover",
                                     "onCertificate",
-                                    new Defect.CallReturns("isContested", true),
+                                    new Defect.CallReturns("awaitsCertificate", true),
                                     Scenario.GENERATED,
                                     "former voters' keys"),
                             Feature.FORMER_KEYS));
