@@ -9,6 +9,7 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
+import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.db.StoreMemory;
 import io.timecoin.node.store.error.StoreException;
@@ -314,7 +315,13 @@ public final class StoreFiles {
 
     /** Refuses a store whose coins are incomplete, because a rebuild is running or was interrupted. */
     public static void requireNoRebuild(Path directory, Database database) {
-        if (RebuildCheckpoint.exists(database.rows())) {
+        RowReader rows = database.rows();
+        // A rebuild that has only begun to clear the coins, or one of an older release, has no
+        // checkpoint.
+        boolean isUnindexed =
+                rows.get(Column.META, MetaKeys.HEAD).isPresent()
+                        && rows.get(Column.META, MetaKeys.INDEXED).isEmpty();
+        if (isUnindexed || RebuildCheckpoint.exists(rows)) {
             throw StoreException.rebuilding(directory);
         }
     }

@@ -135,6 +135,16 @@ class InterruptedRebuildTest {
                 .hasMessageContaining("a rebuild of the data is unfinished");
     }
 
+    @Test
+    void noCopyIsMadeAfterARebuildThatLeftNoCheckpoint(@TempDir Path copies) {
+        interruptInTheSecondBatch();
+        change(database -> database.write(RebuildCheckpoint::delete));
+
+        assertThatThrownBy(() ->
+                        Backup.create(directory, copies, chain.proof(), ProgressListener.NONE))
+                .hasMessageContaining("a rebuild of the data is unfinished");
+    }
+
     private void interruptInTheSecondBatch() {
         interruptWhen((_, reports) -> reports == BATCH + 3);
     }

@@ -64,6 +64,7 @@ public final class GenesisBootstrap {
             HttpServer rpc =
                     RpcServer.startWaiting(
                             config.rpc().listen().toSocket(),
+                            files.rpcCredentials()::certificate,
                             () -> "asking the peers for the genesis " + wanted + refusal.get());
             open.onClose(rpc::close);
             PeerGateway gateway =

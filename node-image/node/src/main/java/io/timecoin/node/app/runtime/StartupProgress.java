@@ -2,6 +2,7 @@ package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.rpc.RpcServer;
 import io.timecoin.node.rpc.http.HttpServer;
+import io.timecoin.node.rpc.tls.ServerCertificate;
 import io.timecoin.node.store.ProgressListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,14 +27,20 @@ final class StartupProgress implements ProgressListener, AutoCloseable {
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
 
     private final InetSocketAddress listen;
+    private final Supplier<Optional<ServerCertificate>> tls;
     private final BooleanSupplier isStopping;
     private final ProgressListener printer;
     private Optional<HttpServer> server = Optional.empty();
     private String step = "";
     private volatile String reason = "";
 
-    StartupProgress(InetSocketAddress listen, BooleanSupplier isStopping, LongSupplier nanoTime) {
+    StartupProgress(
+            InetSocketAddress listen,
+            Supplier<Optional<ServerCertificate>> tls,
+            BooleanSupplier isStopping,
+            LongSupplier nanoTime) {
         this.listen = listen;
+        this.tls = tls;
         this.isStopping = isStopping;
         this.printer = new ProgressPrinter(this::announce, nanoTime, REPORT_INTERVAL);
     }
@@ -55,7 +63,7 @@ final class StartupProgress implements ProgressListener, AutoCloseable {
         printer.report(subject, done);
         if (server.isEmpty()) {
             try {
-                server = Optional.of(RpcServer.startWaiting(listen, () -> reason));
+                server = Optional.of(RpcServer.startWaiting(listen, tls, () -> reason));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,8 @@ class StartupProgressTest {
     void aNodeInALongStepIsLiveButNotReadyAndSaysHowFarItIs() throws Exception {
         AtomicLong nanos = new AtomicLong();
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        try (StartupProgress progress = new StartupProgress(address, () -> false, nanos::get)) {
+        try (StartupProgress progress =
+                new StartupProgress(address, Optional::empty, () -> false, nanos::get)) {
             progress.report("the rebuild", 0.25);
             assertThat(answer(request("/health/live"))).startsWith("200 ");
             assertThat(answer(request("/health/ready")))
