@@ -103,6 +103,7 @@ final class CoinCounter {
                         Optional.of(new TransactionLocation(count.height(), Integer.MAX_VALUE)),
                         HISTORY_PAGE);
         CoinCount reached = count;
+        long costBefore = replayCost;
         for (TransactionLocation entry : entries) {
             if (entry.height() > reached.height()) {
                 // The position is a lower bound of the block's size that costs no read.
@@ -110,6 +111,10 @@ final class CoinCounter {
                     return Optional.empty();
                 }
                 reached = apply(reached, entry.height());
+                // A large block ends the step, so that the caller can yield or give up.
+                if (replayCost - costBefore >= INDEX_PAGE) {
+                    return Optional.of(reached);
+                }
             }
         }
         return Optional.of(

@@ -46,7 +46,7 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
     List<Method> methods() {
         return List.of(
                 new Method("getbalance", CLIENT, LIGHT, List.of("address"), this::balance),
-                new Method("getaddresssummary", CLIENT, LIGHT, List.of("addresses"), this::summary),
+                new Method("getaddresssummary", CLIENT, HEAVY, List.of("addresses"), this::summary),
                 new Method(
                         "listunspent",
                         CLIENT,
@@ -115,7 +115,14 @@ record CoinMethods(NodeQuery node, KeptCounts counts) {
                 (ledger, outputs) -> {
                     // A block may have come since.
                     counted.replaceAll((address, count) ->
-                            ledger.countCoins(Bytes.utf8(address), count, _ -> true).orElseThrow());
+                            ledger.countCoins(
+                                            Bytes.utf8(address),
+                                            count,
+                                            _ -> {
+                                                KeptCounts.letOthersRun();
+                                                return true;
+                                            })
+                                    .orElseThrow());
                     return new BalancesAt(
                             counted.values().iterator().next().height(),
                             new Balances(counted, outputs));

@@ -52,10 +52,16 @@ final class KeptCounts {
             throws CallException, InterruptedException {
         long deadline = nanoTime.getAsLong() + PATIENCE.toNanos();
         Map<String, CoinCount> counts = new LinkedHashMap<>();
+        boolean hasProgressed = false;
         for (String address : addresses) {
             Slot slot = take(address);
             try {
-                Optional<CoinCount> count = advance(slot, address, ledger, deadline);
+                // Only a count that is kept brings the next call further, so only that may end this
+                // one.
+                boolean isOverdue = hasProgressed && nanoTime.getAsLong() - deadline >= 0;
+                boolean wasComplete = slot.count.isComplete();
+                Optional<CoinCount> count =
+                        isOverdue ? Optional.empty() : advance(slot, address, ledger, deadline);
                 if (count.isEmpty()) {
                     throw CallException.unfinished(
                             "counting the coins",
@@ -63,6 +69,8 @@ final class KeptCounts {
                             "call again to continue");
                 }
                 counts.put(address, count.get());
+                hasProgressed |= !wasComplete && count.get().coins() >= MIN_COINS;
+                letOthersRun();
             } finally {
                 release(address, slot);
             }
@@ -95,7 +103,7 @@ final class KeptCounts {
 
     /** Nothing preempts a virtual thread, so on one core a count would delay every other request, also the probes. */
     @SuppressWarnings("ThreadPriorityCheck")
-    private static void letOthersRun() {
+    static void letOthersRun() {
         Thread.yield();
     }
 

@@ -27,7 +27,7 @@ class KeptCountsTest {
     private final List<String> steps = new ArrayList<>();
     private Duration stepTime = Duration.ZERO;
 
-    /** Counts ten steps of 100 coins for a "large" address, and one step without coins for any other. */
+    /** Counts ten steps of 100 coins for a "large" address, one for a "medium" one, and no coins for any other. */
     private final LedgerIndex ledger =
             (LedgerIndex)
                     Proxy.newProxyInstance(
@@ -49,6 +49,11 @@ class KeptCountsTest {
                 return Optional.empty();
             }
         }
+        if (address.startsWith("medium") && !count.isComplete()) {
+            steps.add(address);
+            now.addAndGet(stepTime.toNanos());
+            count = count.plus(KeptCounts.MIN_COINS, 1);
+        }
         return Optional.of(count.completed());
     }
 
@@ -66,6 +71,17 @@ class KeptCountsTest {
                 .containsExactly(0L, 10L);
         assertThat(counts.of(addresses, ledger)).hasSize(2);
         assertThat(steps).hasSize(STEPS);
+    }
+
+    @Test
+    void aCallEndsInTimeEvenIfEachAddressTakesOnlyOneStep() throws Exception {
+        stepTime = KeptCounts.PATIENCE.dividedBy(2);
+        Set<String> addresses =
+                new LinkedHashSet<>(List.of("medium 1", "medium 2", "medium 3", "medium 4"));
+
+        assertThatThrownBy(() -> counts.of(addresses, ledger)).hasMessageContaining("50 % done");
+        assertThat(counts.of(addresses, ledger)).hasSize(4);
+        assertThat(steps).containsExactlyElementsOf(addresses);
     }
 
     @Test

@@ -113,6 +113,7 @@ class OpenRpcTest {
                 .containsExactlyInAnyOrder(
                         "decoderawtransaction",
                         "getaddresshistory",
+                        "getaddresssummary",
                         "getblock",
                         "getrawblock",
                         "getrawmempool",
