@@ -64,6 +64,9 @@ func (c *apiClient) open(method, path string, body []byte) (io.ReadCloser, error
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	if method == http.MethodPatch {
+		request.Header.Set("Content-Type", "application/merge-patch+json")
+	}
 	if c.tokenFile != "" {
 		token, err := os.ReadFile(c.tokenFile) // each time: the kubelet rotates it
 		if err != nil {

@@ -9,6 +9,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.e2e.SharedImages;
 import io.timecoin.timenet.kubernetes.Cluster;
+import io.timecoin.timenet.kubernetes.ExternalProgram;
 import io.timecoin.timenet.kubernetes.KindCluster;
 import io.timecoin.timenet.kubernetes.SourceCluster;
 import java.nio.file.Path;
@@ -111,6 +112,13 @@ final class TestCluster implements AutoCloseable {
                 "status",
                 "deployment/time-operator",
                 "--timeout=5m");
+    }
+
+    /** The directory with the contents of each PersistentVolume; only the cluster from source has one. */
+    Path volumes() {
+        Path script = manifests().resolveSibling("e2e/cluster/volumes");
+        return Path.of(
+                ExternalProgram.of(script.toString(), "it is part of the checkout").run().strip());
     }
 
     Path manifests() {
