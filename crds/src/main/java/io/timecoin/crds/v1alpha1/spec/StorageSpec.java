@@ -47,7 +47,7 @@ public record StorageSpec(
     /**
      * Creates a volume that does not grow automatically.
      *
-     * @deprecated Use the canonical constructor.
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
      */
     @Deprecated(since = "1.5.0")
     public StorageSpec(

@@ -78,7 +78,7 @@ public record NodeStatus(
     /**
      * Creates a status without disk space.
      *
-     * @deprecated Use the canonical constructor.
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
      */
     @Deprecated(since = "1.5.0")
     public NodeStatus(
