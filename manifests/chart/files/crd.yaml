@@ -2385,8 +2385,9 @@ spec:
                 description: Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal,
                   VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or
                   Stalled while true; Seated and FaultTolerant on an open chain under
-                  rule set 3; Hibernated while spec.hibernate names masternodes; BackedUp
-                  and ConsoleAvailable where the spec asks for them.
+                  rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable
+                  once nodes report their disks; BackedUp and ConsoleAvailable where
+                  the spec asks for them.
                 items:
                   properties:
                     lastTransitionTime:

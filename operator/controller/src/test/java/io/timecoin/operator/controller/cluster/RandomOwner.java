@@ -138,7 +138,9 @@ final class RandomOwner {
         retains = now;
         spec.path("masternodes")
                 .forEach(pool ->
-                        pool.withObject("/storage").put("reclaim", now ? "Retain" : "Delete").put("maxSize", now ? "500Gi" : "10Gi"));
+                        pool.withObject("/storage")
+                                .put("reclaim", now ? "Retain" : "Delete")
+                                .put("maxSize", now ? "500Gi" : "10Gi"));
     }
 
     private void repair(boolean now) {
