@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "snapshot",
         description = {
             "Export, verify and import snapshots: the UTXO set at one height, with its proof.",
-            "A node that starts from a snapshot follows the chain within seconds and backfills older blocks."
+            "A node that starts from a snapshot follows the chain from that height and backfills older blocks."
         },
         mixinStandardHelpOptions = true,
         subcommands = {
