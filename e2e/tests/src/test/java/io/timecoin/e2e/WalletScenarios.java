@@ -94,7 +94,7 @@ abstract class WalletScenarios {
         }
     }
 
-    /** Both owners have a masternode named bronze-0. */
+    /** The founder has bronze-0, and the guest joined-bronze-0. */
     private long bronzeMasternodes() {
         return timenet.cli("masternode-list")
                 .lines()

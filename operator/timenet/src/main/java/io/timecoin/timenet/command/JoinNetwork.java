@@ -216,7 +216,8 @@ final class JoinNetwork implements Callable<Integer> {
         }
         Tier usual = chain.network().equals("testnet") ? Tier.FREE : Tier.BRONZE;
         String chosen = capitalized(tier.orElse(usual).name());
-        return "{name: %s, tier: %s, replicas: %d}"
+        // The chain's founder usually names pools after their tiers too.
+        return "{name: joined-%s, tier: %s, replicas: %d}"
                 .formatted(chosen.toLowerCase(Locale.ROOT), chosen, masternodes);
     }
 

@@ -96,7 +96,9 @@ final class Load extends NetworkCommand {
                             "the load has stopped without a report; the payments that it sent may still become final, and their coins do not return");
             LoadReport report = run.run();
             switch (format) {
-                case TEXT -> report.lines().forEach(context.terminal()::print);
+                case TEXT ->
+                        report.lines(!context.terminal().interactive())
+                                .forEach(context.terminal()::print);
                 case JSON -> context.terminal().print(StateFiles.toJson(report));
             }
             return (report.isGood() ? ExitCode.OK : ExitCode.FAILED).number();

@@ -46,26 +46,29 @@ public record LoadReport(
         return lost == 0 && violations.isEmpty() && finalized > 0;
     }
 
-    /** Returns the report as a text table, followed by the violations. */
-    public List<String> lines() {
+    /** Returns the report as a text table, followed by the violations. Scripts may parse the form that a pipe gets. */
+    public List<String> lines(boolean isPiped) {
         return Stream.concat(
-                        new Table(List.of("LOAD", ""), rows()).lines().stream(),
+                        new Table(List.of("LOAD", ""), rows(isPiped)).lines().stream(),
                         violations.stream().map(violation -> "violation: " + violation))
                 .toList();
     }
 
-    private String refusals() {
+    private String refusals(boolean isPiped) {
+        if (isPiped) {
+            return refused.toString();
+        }
         return new TreeMap<>(refused)
                 .entrySet().stream()
                         .map(reason -> reason.getValue() + " " + reason.getKey())
                         .collect(Collectors.joining(", "));
     }
 
-    private List<List<String>> rows() {
+    private List<List<String>> rows(boolean isPiped) {
         return List.of(
                 List.of("submitted", Integer.toString(submitted)),
                 List.of("accepted", Integer.toString(accepted)),
-                List.of("refused", refused.isEmpty() ? "0" : refusals()),
+                List.of("refused", refused.isEmpty() ? "0" : refusals(isPiped)),
                 List.of("final", Long.toString(finalized)),
                 List.of("in blocks", Integer.toString(confirmed)),
                 List.of("replaced by a double spend", Integer.toString(outdone)),

@@ -66,11 +66,17 @@ public record NetworkHints(Optional<String> network, List<String> cluster) {
             List<String> selection = new ArrayList<>(cluster);
             network.ifPresent(name -> selection.addAll(0, List.of("-n", name)));
             for (int i = 0; i < selection.size(); i += 2) {
-                if (!command.words().contains(selection.get(i))) {
+                if (!has(command, selection.get(i))) {
                     options.addAll(selection.subList(i, i + 2));
                 }
             }
         }
         return options;
+    }
+
+    /** An option may carry its value, as in {@code --on=kind} and {@code -nblue}, and {@code -n} has a long name. */
+    private static boolean has(PrintedCommand command, String option) {
+        String spellings = option.equals("-n") ? "-n.*|--network(=.*)?" : option + "(=.*)?";
+        return command.words().stream().anyMatch(word -> word.matches(spellings));
     }
 }

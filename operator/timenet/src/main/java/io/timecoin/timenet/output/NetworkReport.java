@@ -36,7 +36,8 @@ public record NetworkReport(
         return lines(Table.UNLIMITED);
     }
 
-    private List<String> lines(int width) {
+    /** A script may parse a pipe, so only a terminal, which has a width, gets explanations within the lines. */
+    List<String> lines(int width) {
         HealthSummary health = new HealthSummary(status);
         List<String> lines = summary(health, width);
         addSection(lines, masternodes.lines(width));
@@ -66,7 +67,7 @@ public record NetworkReport(
             lines.addAll(new SeatReport(chain.seats(), chain.quorum()).lines(width));
         }
         if (chain.rules() != null) {
-            addSection(lines, List.of(rules(chain.rules())));
+            addSection(lines, List.of(rules(chain.rules(), width)));
         }
     }
 
@@ -77,7 +78,7 @@ public record NetworkReport(
         }
     }
 
-    private static String rules(RulesStatus rules) {
+    private static String rules(RulesStatus rules, int width) {
         String inForce = "rule set " + rules.inForce() + " is in force";
         if (rules.next() == null) {
             return inForce;
@@ -87,7 +88,9 @@ public record NetworkReport(
                         ? "with a coming block"
                         : "after a signal from "
                                 + String.join(", ", rules.waitingFor())
-                                + ", which each sends by itself if its version has those rules";
+                                + (width == Table.UNLIMITED
+                                        ? ""
+                                        : ", which each sends by itself if its version has those rules");
         return "%s; rule set %d activates automatically %s".formatted(inForce, rules.next(), when);
     }
 
@@ -123,7 +126,7 @@ public record NetworkReport(
         parts.add(name);
         parts.add(displayState);
         parts.add("version " + Optional.ofNullable(status.version()).orElse("-"));
-        health.chain().ifPresent(chain -> parts.addAll(chain(chain)));
+        health.chain().ifPresent(chain -> parts.addAll(chain(chain, width)));
         Optional.ofNullable(status.connections())
                 // A lone full node has no pairs, but it has peers.
                 .filter(counts -> counts.expected() > 0 || width == Table.UNLIMITED)
@@ -141,19 +144,21 @@ public record NetworkReport(
         return lines;
     }
 
-    private List<String> chain(ChainStatus chain) {
-        // The quorum is the requirement, but alone it reads as a count of those that run.
-        String needed = "";
-        if (ConditionType.READY.findIn(status).filter(NetworkReport::isStale).isPresent()) {
-            needed = " needed";
-        } else if (chain.live() < chain.members()) {
-            needed = " needed, " + chain.live() + " live";
-        }
+    private List<String> chain(ChainStatus chain, int width) {
+        String needed = width == Table.UNLIMITED ? "" : liveVoters(chain);
         return List.of(
                 "height " + chain.height(),
                 "hash " + ResourceText.shortHash(Optional.ofNullable(chain.headHash()).orElse("-")),
                 "quorum " + chain.quorum() + " of " + chain.members() + needed,
                 "missed slots " + chain.missedSlots());
+    }
+
+    /** The quorum is the requirement, but alone it reads as a count of those that run. */
+    private String liveVoters(ChainStatus chain) {
+        if (ConditionType.READY.findIn(status).filter(NetworkReport::isStale).isPresent()) {
+            return " needed";
+        }
+        return chain.live() < chain.members() ? " needed, " + chain.live() + " live" : "";
     }
 
     private static boolean isStale(Condition ready) {

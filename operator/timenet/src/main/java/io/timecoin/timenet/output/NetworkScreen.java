@@ -106,8 +106,8 @@ public record NetworkScreen(
                 rollout.upgrading().isEmpty()
                         ? ""
                         : ": " + MessageText.abbreviate(rollout.upgrading());
-        if (status.phase() == Phase.PAUSED) {
-            // Its gates are not checked, and its time does not run.
+        // While paused, its gates are not checked and its time does not run. An abort goes on.
+        if (status.phase() == Phase.PAUSED && rollout.abortedAt() == null) {
             page.add(YELLOW, "rollout", "%s, paused at %s%s".formatted(image, summary, wave));
             page.add("", "to resume", "set spec.rollout.paused to false");
             return;

@@ -143,6 +143,21 @@ class HintsTest {
                         condition -> condition.getMessage());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "timenet up --network a --on kind --namespace b",
+                "timenet up --network=a --on=kind --namespace=b",
+                "timenet up -na --on kind --namespace b",
+                "timenet up -n=a --on kind --namespace b"
+            })
+    void anOptionIsNotAddedAgainInAnotherSpelling(String hint) {
+        NetworkHints cluster =
+                new NetworkHints(Optional.of("a"), List.of("--on", "kind", "--namespace", "b"));
+
+        assertThat(cluster.complete(hint)).isEqualTo(hint);
+    }
+
     @Test
     void theOnlyNetworkNeedsNoName() {
         home.run("down --data -n testnet");

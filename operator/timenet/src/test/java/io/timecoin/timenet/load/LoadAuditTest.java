@@ -25,6 +25,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +92,34 @@ class LoadAuditTest {
     }
 
     @Test
+    void refusalsAreWrittenOutOnlyForAPerson() {
+        LoadReport report =
+                new LoadReport(
+                        1,
+                        0,
+                        0,
+                        Map.of("BUSY", 7),
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        List.of());
+
+        assertThat(report.lines(true)).anyMatch(line -> line.matches("refused +\\{BUSY=7}"));
+        assertThat(report.lines(false)).anyMatch(line -> line.matches("refused +7 BUSY"));
+    }
+
+    @Test
     void aNetworkThatIsDownAtTheEndFailsTheLoad() throws Exception {
         ledger.reportedBlock("gold-0", PAID);
         servers.add(new StubServer(HttpExchange::close));
@@ -110,7 +139,7 @@ class LoadAuditTest {
 
         assertThat(report.isGood()).isFalse();
         assertThat(report.lost()).isZero();
-        assertThat(report.lines().getLast())
+        assertThat(report.lines(true).getLast())
                 .startsWith("violation: the nodes have two chains: block 2")
                 .contains(one.uri().toString(), other.uri().toString());
     }

@@ -54,7 +54,9 @@ class NetworkReportTest {
 
         assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))
                 .endsWith(
-                        "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0, which each sends by itself if its version has those rules");
+                        "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
+        assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()).getLast())
+                .endsWith("gold-0, which each sends by itself if its version has those rules");
     }
 
     @Test
@@ -68,14 +70,20 @@ class NetworkReportTest {
                         .conditions(List.of(no("Ready", "QuorumLost", "3 of 6")))
                         .build();
 
-        assertThat(lines(status).getFirst()).contains("quorum 4 of 6 needed, 3 live");
-        assertThat(lines(StatusLines.withoutHealth(status, "down")).getFirst())
+        assertThat(lines(status).getFirst()).as("in a pipe").contains("quorum 4 of 6  missed");
+        assertThat(onTerminal(status).getFirst()).contains("quorum 4 of 6 needed, 3 live");
+        assertThat(onTerminal(StatusLines.withoutHealth(status, "down")).getFirst())
                 .contains("quorum 4 of 6 needed  ");
     }
 
     private static List<String> lines(TimeNetworkStatus status) {
         return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of()))
                 .lines();
+    }
+
+    private static List<String> onTerminal(TimeNetworkStatus status) {
+        return new NetworkReport("net", "Running", status, new Table(List.of("NODE"), List.of()))
+                .lines(120);
     }
 
     private static Condition no(String type, String reason, String message) {

@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
+import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -58,6 +59,17 @@ class NetworkScreenTest {
                         "node-1  1.0.0    rolling  120     119     99     aaaaaaa",
                         "node-0  1.0.1    done     120     119     99     bbbbbbb",
                         "and 98 pending");
+    }
+
+    @Test
+    void aPausedRolloutShowsHowToResumeItInPlaceOfItsTimeAndGates() {
+        TimeNetworkStatus paused = rollingOut(4).toBuilder().phase(Phase.PAUSED).build();
+
+        assertThat(lines(paused, USUAL))
+                .containsSequence(
+                        "rollout    time-node:1.0.0 to time-node:1.0.1, paused at wave 2/4: node-1",
+                        "to resume  set spec.rollout.paused to false",
+                        "");
     }
 
     @Test

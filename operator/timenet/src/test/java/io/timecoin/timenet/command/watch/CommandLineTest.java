@@ -118,6 +118,7 @@ class CommandLineTest {
         assertThat(written.getSpec().masternodes())
                 .singleElement()
                 .satisfies(pool -> {
+                    assertThat(pool.name()).as("a founder's pool").isNotIn("free", "bronze");
                     assertThat(pool.tier()).isEqualTo(tier);
                     assertThat(pool.replicas()).isEqualTo(nodes);
                 });
