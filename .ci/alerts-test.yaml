@@ -216,7 +216,7 @@ tests:
               summary: A masternode's event loop lags by more than a second
               action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
               runbook: docs/production.md#sizing-cpu-memory-and-disk
-  - name: many or large dead locks are reported, and a full mempool of final payments is not
+  - name: many or large unresolved locks are reported, and a full mempool of final payments is not
     interval: 1m
     input_series:
       - {series: 'time_node_locked_payments{pod="many"}', values: 65537x40}
@@ -231,12 +231,12 @@ tests:
           - exp_labels: {severity: warning, pod: many}
             exp_annotations:
               summary: Payments that never become final are accumulating on a masternode's disk
-              action: Somebody sends rival spends. Close the P2P port to strangers, and revoke their tokens. Above 117,964 locked payments the voter set is frozen.
+              action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments the voter set is frozen.
               runbook: docs/security.md#what-stopping-payments-costs
           - exp_labels: {severity: warning, pod: large}
             exp_annotations:
               summary: Payments that never become final are accumulating on a masternode's disk
-              action: Somebody sends rival spends. Close the P2P port to strangers, and revoke their tokens. Above 117,964 locked payments the voter set is frozen.
+              action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments the voter set is frozen.
               runbook: docs/security.md#what-stopping-payments-costs
   - name: a disk is reported with the days left, and again when it is almost full
     interval: 1m
@@ -291,8 +291,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, pod: frozen}
             exp_annotations:
-              summary: A masternode holds more dead locks than a lock handover could safely carry, and supports no change of seats
-              action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to strangers.
+              summary: A masternode holds more unresolved locks than a lock handover could safely carry, and supports no change of seats
+              action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to unknown peers.
               runbook: docs/security.md#what-stopping-payments-costs
   - name: a wrong clock and a chain that is ahead of all clocks are reported
     interval: 1m

@@ -105,7 +105,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Payments that never become final are accumulating on a masternode's disk
-            action: Somebody sends rival spends. Close the P2P port to strangers, and revoke their tokens. Above 117,964 locked payments the voter set is frozen.
+            action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments the voter set is frozen.
             runbook: docs/security.md#what-stopping-payments-costs
         - alert: TimeSeatsFrozen
           # Nine tenths of what a lock report holds.
@@ -113,8 +113,8 @@ spec:
           for: 5m
           labels: {severity: critical}
           annotations:
-            summary: A masternode holds more dead locks than a lock handover could safely carry, and supports no change of seats
-            action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to strangers.
+            summary: A masternode holds more unresolved locks than a lock handover could safely carry, and supports no change of seats
+            action: Payments continue, but no voter can be seated, unseated or released. Keep every voter running, and close the P2P port to unknown peers.
             runbook: docs/security.md#what-stopping-payments-costs
         - alert: TimeClockSkew
           # Peers report their time in whole seconds.
