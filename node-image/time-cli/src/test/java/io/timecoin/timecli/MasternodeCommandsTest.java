@@ -172,6 +172,24 @@ class MasternodeCommandsTest {
     }
 
     @Test
+    void aVoterThatHasAskedToLeaveJoinsAgainWithTheSameCollateral() throws IOException {
+        chain(3, 4, 1, 2, 3, 4);
+        shell.node().answer("getregistration", "{\"awaits_block\":false}");
+        shell.node()
+                .answer(
+                        "listunspent",
+                        """
+                        [{"txid":"%1$064x","vout":0,"amount":20,"address":"%2$s"},
+                         {"txid":"%1$064x","vout":1,"amount":1000,"address":"%2$s","masternode":
+                          {"public_key":"%3$s","tier":"Bronze","reward_address":"%2$s","name":"mine"}}]
+                        """.formatted(1, shell.address(), key(4).toHex()));
+
+        assertThat(run(4, List.of("join", "--tier", "Bronze", "--name", "mine"))).as(shell.err()).isZero();
+
+        assertThat(shell.node().submitted().getFirst().spends()).hasSize(2);
+    }
+
+    @Test
     void withAnOlderNodeASecondChangeWaitsForTheBlock() throws IOException {
         chain(3, 4, 1, 2, 3, 4, NEWCOMER);
         assertThat(join()).isZero();

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * A key's newest final registration, which a further change must start from, whether or not a block has it yet.
  *
  * @param masternode empty if the key is not registered, or has asked to leave
- * @param deposit the collateral of that registration, if the wallet owns it
+ * @param deposit the collateral of that registration, or of one that is still ending, if the wallet owns it
  * @param awaitsBlock whether the last change is in no block yet
  */
 record CurrentRegistration(
@@ -62,7 +62,7 @@ record CurrentRegistration(
                     newest.get().masternode(),
                     deposits.stream()
                             .filter(coin ->
-                                    newest.get().collateral().equals(Optional.of(coin.outpoint())))
+                                    newest.get().masternode().isEmpty() || newest.get().collateral().equals(Optional.of(coin.outpoint())))
                             .findFirst(),
                     newest.get().awaitsBlock());
         }
