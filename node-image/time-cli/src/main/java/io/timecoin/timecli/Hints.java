@@ -17,7 +17,7 @@ record Hints(CliContext context, ParseResult typed) implements UnaryOperator<Str
 
     /** A pipe from process substitution is gone when the command has ended, and a URL's user part is a secret. */
     private static final Pattern NOT_REPEATED =
-            Pattern.compile("/dev/.*|/proc/.*|https?://[^/]*@.*");
+            Pattern.compile("/dev/fd/.*|/dev/stdin|/proc/.*|https?://[^/]*@.*");
 
     @Override
     public String apply(String message) {

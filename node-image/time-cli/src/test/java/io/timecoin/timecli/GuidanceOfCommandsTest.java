@@ -114,6 +114,15 @@ class GuidanceOfCommandsTest {
     }
 
     @Test
+    void aHintKeepsAWalletInSharedMemory() {
+        String wallet = "/dev/shm/" + folder.getFileName() + "/wallet";
+
+        shell.execute(Optional.of(""), List.of("wallet", "balance", "-w", wallet));
+
+        assertThat(shell.err()).contains("time-cli wallet create -w " + wallet);
+    }
+
+    @Test
     void aFolderOfKeysIsImportedWhole() throws IOException {
         Path keys = Files.createDirectory(folder.resolve("keys"));
         assertThat(shell.offline("wallet", "import", keys.toString())).isEqualTo(3);
