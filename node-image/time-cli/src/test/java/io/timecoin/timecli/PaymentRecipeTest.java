@@ -90,6 +90,16 @@ class PaymentRecipeTest {
         assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1\nw-2 tx-of-w-2\n");
     }
 
+    @Test
+    void aLineThatIsPaidAlreadyMayHaveAnyForm() throws Exception {
+        Path paid = Files.writeString(folder.resolve("paid"), "w-1 tx\n");
+        Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a all\nw-2 TIME0a 1\n");
+
+        assertThat(run("pay_withdrawals")).isZero();
+
+        assertThat(paid).hasContent("w-1 tx\nw-2 tx-of-w-2\n");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
