@@ -182,9 +182,12 @@ class MasternodeCommandsTest {
                         [{"txid":"%1$064x","vout":0,"amount":20,"address":"%2$s"},
                          {"txid":"%1$064x","vout":1,"amount":1000,"address":"%2$s","masternode":
                           {"public_key":"%3$s","tier":"Bronze","reward_address":"%2$s","name":"mine"}}]
-                        """.formatted(1, shell.address(), key(4).toHex()));
+                        """
+                                .formatted(1, shell.address(), key(4).toHex()));
 
-        assertThat(run(4, List.of("join", "--tier", "Bronze", "--name", "mine"))).as(shell.err()).isZero();
+        assertThat(run(4, List.of("join", "--tier", "Bronze", "--name", "mine")))
+                .as(shell.err())
+                .isZero();
 
         assertThat(shell.node().submitted().getFirst().spends()).hasSize(2);
     }

@@ -3,6 +3,8 @@ package io.timecoin.timecli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.wallet.Spending;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,6 +53,29 @@ class MergeTest {
 
         assertThat(shell.err()).contains("twice the amount that you confirmed");
         assertThat(shell.node().submitted()).isEmpty();
+    }
+
+    @Test
+    void aTransactionThatStaysPendingIsNamedAndTheOtherCoinsAreMerged() {
+        shell.node().acceptAs("pending");
+        shell.run("send", shell.address(), "all", "--timeout", "0");
+        Transaction stuck = shell.node().submitted().getFirst();
+        shell.node().acceptAs("final");
+        shell.node()
+                .answer(
+                        "gettransaction[\"" + stuck.txid() + "\"]",
+                        "{\"state\":\"pending\",\"hex\":\"%s\"}"
+                                .formatted(Bincode.encode(stuck).toHex()));
+        shell.node().answer("listunspent", StubNode.coins(shell.address(), 5));
+
+        assertThat(shell.typing("y\n", "wallet", "merge", "--timeout", "0")).isZero();
+
+        assertThat(shell.err())
+                .containsSubsequence(
+                        stuck.txid() + " are left out",
+                        "wallet pending",
+                        "[y/N]",
+                        "merged away 1 coin in");
     }
 
     @Test

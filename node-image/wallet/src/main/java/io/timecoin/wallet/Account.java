@@ -218,26 +218,38 @@ public final class Account {
      *
      * @param target the address for all coins; if empty, the coins of each address stay there
      * @param patience how long to wait for crowded blocks to clear, before a step pays for its size instead
-     * @param step calls {@link #send(PaymentPlan.Draft, Duration)}, or is {@link CoinMerge#simulation}
+     * @param step calls {@link #send(PaymentPlan.Draft, Duration)}
      * @throws WalletException if the target is not an address of this wallet
      */
     public CoinMerge.Tally merge(Optional<Address> target, Duration patience, CoinMerge.Step step)
             throws WalletException, NodeException, InterruptedException, IOException {
+        return merging(target, Optional.of(patience), step).run();
+    }
+
+    /** Returns what {@link #merge} will do unless blocks stay crowded. It lists every coin, and sends nothing. */
+    public CoinMerge.Tally mergeCost(Optional<Address> target)
+            throws WalletException, NodeException, InterruptedException, IOException {
+        return merging(target, Optional.empty(), CoinMerge.simulation(progress)).run();
+    }
+
+    private CoinMerge merging(
+            Optional<Address> target, Optional<Duration> patience, CoinMerge.Step step)
+            throws WalletException {
         if (target.isPresent() && !keys.containsKey(target.get())) {
             throw new WalletException(
                     WalletException.Reason.BAD_INPUT,
                     target.get() + " is not an address of this wallet; nothing was sent");
         }
         return new CoinMerge(
-                        node,
-                        pace,
-                        patience,
-                        addresses(),
-                        file.wallet().reserved(),
-                        target,
-                        step,
-                        notices)
-                .run();
+                node,
+                pace,
+                patience,
+                progress,
+                addresses(),
+                file.wallet().reserved(),
+                target,
+                step,
+                notices);
     }
 
     /** Never pays again automatically, because anyone who kept a dropped transaction can resubmit it. */
@@ -338,6 +350,7 @@ public final class Account {
     /** Like {@link #send(List, List, Duration)}, for a planned transaction. */
     public Map<Hash, SpendOutcome> send(PaymentPlan.Draft draft, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
+        requireRoomForCoins(new PaymentPlan(List.of(draft)));
         return send(draft.coins(), draft.outputs(), timeout);
     }
 

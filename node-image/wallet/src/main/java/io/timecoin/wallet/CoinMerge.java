@@ -35,7 +35,8 @@ public final class CoinMerge {
 
     private final WalletNode node;
     private final Pace pace;
-    private final Duration patience;
+    private final Optional<Duration> patience;
+    private final Consumer<String> progress;
     private final List<Address> owners;
     private final Set<OutPoint> reserved;
     private final Optional<Address> target;
@@ -71,10 +72,12 @@ public final class CoinMerge {
                 throws WalletException, NodeException, InterruptedException, IOException;
     }
 
+    /** @param patience how long to wait while blocks are crowded; empty to plan as if they never were */
     CoinMerge(
             WalletNode node,
             Pace pace,
-            Duration patience,
+            Optional<Duration> patience,
+            Consumer<String> progress,
             List<Address> owners,
             Set<OutPoint> reserved,
             Optional<Address> target,
@@ -83,6 +86,7 @@ public final class CoinMerge {
         this.node = node;
         this.pace = pace;
         this.patience = patience;
+        this.progress = progress;
         this.owners = owners;
         this.reserved = reserved;
         this.target = target;
@@ -99,9 +103,11 @@ public final class CoinMerge {
     }
 
     /** Returns a step that sends nothing, with which a merge only counts its cost. */
-    public static Step simulation() {
-        return (_, before) ->
-                Optional.of(Sha256.hash(Bytes.utf8("simulated step " + before.transactions())));
+    static Step simulation(Consumer<String> progress) {
+        return (_, before) -> {
+            progress.accept("counting the cost: " + before.removed() + " coins so far");
+            return Optional.of(Sha256.hash(Bytes.utf8("simulated step " + before.transactions())));
+        };
     }
 
     Tally run() throws WalletException, NodeException, InterruptedException, IOException {
@@ -171,10 +177,13 @@ public final class CoinMerge {
         if (CoinSelection.sum(coins) / FeeBySize.VALUE_DIVISOR < Fees.MINIMUM) {
             return true;
         }
-        if (coins.size() > SMALL_STEP) {
-            awaitSpace();
+        if (patience.isPresent() && coins.size() > SMALL_STEP) {
+            awaitSpace(patience.get());
         }
-        PaymentPlan.Draft draft = planner.sweep(coins, to).drafts().getFirst();
+        PaymentPlan.Draft draft =
+                (patience.isPresent() ? planner.sweep(coins, to) : planner.cheapestSweep(coins, to))
+                        .drafts()
+                        .getFirst();
         Optional<Hash> txid = step.perform(draft, tally);
         if (txid.isPresent()) {
             OutPoint result = new OutPoint(txid.get(), 0);
@@ -189,10 +198,14 @@ public final class CoinMerge {
     }
 
     /** A few steps crowd the next block. Waiting for it saves the fee by size, and leaves room for other payers. */
-    private void awaitSpace() throws NodeException, InterruptedException {
-        Instant deadline = pace.now().plus(staysCrowded ? Duration.ZERO : patience);
+    private void awaitSpace(Duration longest) throws NodeException, InterruptedException {
+        Instant deadline = pace.now().plus(staysCrowded ? Duration.ZERO : longest);
         boolean isCrowded = node.needsFeeBySize();
         while (isCrowded && pace.now().isBefore(deadline)) {
+            progress.accept(
+                    "waiting for the next block, because this one is crowded; "
+                            + tally.removed()
+                            + " fewer coins so far");
             pace.sleep(POLL_INTERVAL);
             isCrowded = node.needsFeeBySize();
         }

@@ -52,11 +52,16 @@ record PaymentPlanner(WalletNode node, Consumer<String> notices) {
     /** Plans to send all these coins, less the fees. */
     PaymentPlan sweep(List<Coin> coins, Address to)
             throws WalletException, NodeException, InterruptedException {
-        PaymentPlan cheapest =
-                SelfPayment.discount(PaymentPlan.sweep(coins, to), node.rules(), true, false);
+        PaymentPlan cheapest = cheapestSweep(coins, to);
         return FeeBySize.isPaid(cheapest) || !node.needsFeeBySize()
                 ? cheapest
                 : announce(new Priced(FeeBySize.sweep(cheapest), true));
+    }
+
+    /** Like {@link #sweep}, as if blocks were not crowded. */
+    PaymentPlan cheapestSweep(List<Coin> coins, Address to)
+            throws WalletException, NodeException, InterruptedException {
+        return SelfPayment.discount(PaymentPlan.sweep(coins, to), node.rules(), true, false);
     }
 
     private PaymentPlan announce(Priced priced) {

@@ -26,6 +26,7 @@ class CoinMergeTest {
 
     private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
     private final List<String> notices = new ArrayList<>();
+    private final List<String> progress = new ArrayList<>();
     private final WalletFile file;
     private final Account account;
     private final Address first;
@@ -38,7 +39,7 @@ class CoinMergeTest {
                         MemoryNode.newWallet().withDerived(2),
                         MemoryNode.PASSPHRASE,
                         MemoryNode.CHEAP);
-        account = new Account(file, node, node, _ -> {}, notices::add);
+        account = new Account(file, node, node, progress::add, notices::add);
         first = account.addresses().getFirst();
         second = account.addresses().getLast();
     }
@@ -54,8 +55,7 @@ class CoinMergeTest {
         mint(second, 3);
         Coin frozen = node.mint(second, TIME);
         node.freeze(frozen);
-        CoinMerge.Tally simulated =
-                account.merge(Optional.empty(), Duration.ZERO, CoinMerge.simulation());
+        CoinMerge.Tally simulated = account.mergeCost(Optional.empty());
 
         CoinMerge.Tally done = account.merge(Optional.empty(), PATIENCE, this::send);
 
@@ -122,8 +122,10 @@ class CoinMergeTest {
         mint(first, 20);
         node.crowdBlocksUntil(node.now().plus(PATIENCE.dividedBy(2)));
 
+        assertThat(account.mergeCost(Optional.empty()).fee()).isEqualTo(Fees.MINIMUM);
         assertThat(account.merge(Optional.empty(), PATIENCE, this::send).fee())
                 .isEqualTo(Fees.MINIMUM);
+        assertThat(progress).anyMatch(line -> line.startsWith("waiting for the next block"));
     }
 
     @Test

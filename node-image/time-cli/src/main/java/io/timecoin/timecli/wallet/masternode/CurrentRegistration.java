@@ -62,7 +62,10 @@ record CurrentRegistration(
                     newest.get().masternode(),
                     deposits.stream()
                             .filter(coin ->
-                                    newest.get().masternode().isEmpty() || newest.get().collateral().equals(Optional.of(coin.outpoint())))
+                                    newest.get().masternode().isEmpty()
+                                            || newest.get()
+                                                    .collateral()
+                                                    .equals(Optional.of(coin.outpoint())))
                             .findFirst(),
                     newest.get().awaitsBlock());
         }

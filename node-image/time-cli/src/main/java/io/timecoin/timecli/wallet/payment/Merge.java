@@ -26,6 +26,7 @@ import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,9 @@ import picocli.CommandLine.Option;
 public final class Merge extends WalletSubcommand {
     /** Blocks that a step may have to wait for: the merge fills the mempool faster than blocks empty it. */
     private static final int BLOCKS_TO_WAIT = 2;
+
+    /** Ample for a transaction that the network accepts; finality takes milliseconds. */
+    private static final Duration LAST_STEP_WAIT = Duration.ofSeconds(2);
 
     private static final String CONTINUE = "To continue, run the same command again";
 
@@ -78,36 +82,30 @@ public final class Merge extends WalletSubcommand {
                 online.settle();
             }
             Account account = online.account();
-            if (!approve(online, account, target)) {
+            Map<Hash, SpendOutcome> earlier =
+                    spending.isDryRun() ? Map.of() : completeLastStep(online, account);
+            if (!approve(account, target)) {
                 return ExitCode.OK.number();
             }
             Duration timeout =
                     spending.timeoutWith(
                             Duration.ofSeconds(online.genesis().blockIntervalSeconds())
                                     .multipliedBy(BLOCKS_TO_WAIT));
-            completeLastStep(online, account, timeout);
-            return report(
-                    stop.isPresent()
-                            ? new CoinMerge.Tally(0, 0, 0)
-                            : merge(online, account, target, timeout));
+            CoinMerge.Tally done = merge(online, account, target, timeout);
+            if (done.transactions() == 0 && stop.isEmpty()) {
+                earlier.forEach(this::note);
+            }
+            return report(done);
         }
     }
 
     /** Counting the cost lists every coin, so it is done only if somebody looks at the result. */
-    private boolean approve(OnlineWallet online, Account account, Optional<Address> target)
+    private boolean approve(Account account, Optional<Address> target)
             throws WalletException, NodeException, InterruptedException, IOException {
         if (!spending.showsCost(context.terminal(), output, wallet) && !spending.limitsFee()) {
             return true;
         }
-        CoinMerge.Tally cost =
-                account.merge(
-                        target,
-                        Duration.ZERO,
-                        (draft, before) -> {
-                            online.progress()
-                                    .accept("counting the cost: " + coins(before) + " so far");
-                            return CoinMerge.simulation().perform(draft, before);
-                        });
+        CoinMerge.Tally cost = account.mergeCost(target);
         if (spending.showsCost(context.terminal(), output, wallet)) {
             confirmedFee = Optional.of(cost.fee());
         }
@@ -115,8 +113,11 @@ public final class Merge extends WalletSubcommand {
                 || spending.approve(json(cost), cost.fee(), context.terminal(), output, wallet);
     }
 
-    /** Completes the step that an interrupted merge has left pending, so that its result is merged too. */
-    private void completeLastStep(OnlineWallet online, Account account, Duration timeout)
+    /**
+     * Resubmits the step that an interrupted merge has left pending, so that its result is merged too. One that stays
+     * pending may be frozen for good, so it does not hold up the other coins.
+     */
+    private Map<Hash, SpendOutcome> completeLastStep(OnlineWallet online, Account account)
             throws InterruptedException {
         Set<Address> own = Set.copyOf(account.addresses());
         List<PendingSpend> steps =
@@ -124,7 +125,21 @@ public final class Merge extends WalletSubcommand {
                         .filter(spend -> isStep(spend, own, online.wallet().network()))
                         .toList();
         context.terminal().onInterrupt("no new transaction was signed. " + CONTINUE);
-        account.outbox().deliver(steps, timeout, false).forEach(this::note);
+        Map<Hash, SpendOutcome> outcomes =
+                account.outbox()
+                        .deliver(
+                                steps,
+                                Collections.min(List.of(spending.timeout(), LAST_STEP_WAIT)),
+                                false);
+        outcomes.forEach((txid, outcome) -> {
+            if (outcome instanceof SpendOutcome.Pending(String reason)) {
+                context.terminal()
+                        .printErr(
+                                "warning: the coins of %s are left out, because it is pending: %s. time-cli wallet pending lists it, and time-cli wallet forget --help says when it can be dropped"
+                                        .formatted(txid, reason));
+            }
+        });
+        return outcomes;
     }
 
     private static boolean isStep(PendingSpend spend, Set<Address> own, NetworkType network) {
@@ -177,7 +192,7 @@ public final class Merge extends WalletSubcommand {
         // Coins that arrive meanwhile add a little to the fee; crowded blocks multiply it.
         return confirmedFee
                 .filter(fee -> fees > 2 * fee)
-                .map(_ -> "twice the amount that you confirmed");
+                .map(_ -> "twice the amount that you confirmed; --yes with --max-fee allows more");
     }
 
     private void note(Hash txid, SpendOutcome outcome) {
