@@ -138,8 +138,12 @@ final class ReadinessCheck {
         return hasEnough
                 ? Optional.empty()
                 : Optional.of(
-                        "is connected with %d other masternodes of %d, and needs %d"
-                                        .formatted(connected, members.size(), needed)
+                        "is connected with %d other %s of %d, and needs %d"
+                                        .formatted(
+                                                connected,
+                                                connected == 1 ? "masternode" : "masternodes",
+                                                members.size(),
+                                                needed)
                                 + peers.refusal().map(said -> "; " + said.summary()).orElse(""));
     }
 
@@ -186,7 +190,7 @@ final class ReadinessCheck {
     /** A node cannot tell whether the missing voters are down or abstain too, so it names both remedies. */
     private String wayOutOfStall(Instant now) {
         return driver.hasWaited(STALL, now)
-                ? ", but no block comes: start any voter that is down. If all disks were put back, stop all nodes, run time-node backup"
+                ? ", but no block comes: start any voter that is down. If all disks were restored from snapshots, stop all nodes, run time-node backup"
                         + " on the highest, and time-node restore --rewind with that backup on each (backups.md, Disk snapshots)"
                 : "";
     }

@@ -128,7 +128,7 @@ const masternode = (one, page) => html`
     ${one.failure ? html`<p>${one.failure}</p>` : one.waitingFor ? html`<p>${one.waitingFor}</p>` : ""}</li>`;
 
 const waves = plan => html`
-  <h2>Upcoming waves</h2>
+  <h2>Remaining waves</h2>
   <ol class="waves">${plan.map(wave => html`<li>${wave.masternodes.join(", ")}</li>`)}</ol>`;
 
 const history = records => html`

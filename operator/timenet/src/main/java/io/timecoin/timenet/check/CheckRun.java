@@ -117,7 +117,7 @@ public final class CheckRun {
             throw CommandException.badInput(
                     "--from and --image are the same image; leave out --from");
         }
-        waits.requireNoEnd();
+        waits.throwIfAborted();
         NetworkClient created =
                 bed.create(CheckedNetwork.manifest(plan, staged.getFirst(), bed.blockInterval()));
         network = Optional.of(created);

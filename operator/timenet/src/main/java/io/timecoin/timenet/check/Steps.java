@@ -135,7 +135,7 @@ final class Steps {
             awaitFinalPaymentEarlyInSlot(blockInterval);
             Map<String, NodeStatus> before = clients.processes();
             Instant killed = killVotersAtOnce();
-            waits.atMostUntil(() -> clients.areDead(before));
+            waits.awaitOrTimeOut(() -> clients.areDead(before));
             Instant dead = Collections.max(List.of(killed, clients.lastHeard()));
             List<OutPoint> challenged = clients.challenge();
             waits.until(clients.restartOf(CheckedNetwork.VOTERS, before));
@@ -170,7 +170,7 @@ final class Steps {
     private void awaitFinalPaymentEarlyInSlot(Duration blockInterval) throws InterruptedException {
         long first = ledger.height();
         Duration early = blockInterval.dividedBy(2);
-        waits.atMostUntil(() ->
+        waits.awaitOrTimeOut(() ->
                 ledger.height() > first
                         && clock.instant().isBefore(ledger.headSlot().plus(early))
                         && !ledger.unconfirmed().isEmpty());

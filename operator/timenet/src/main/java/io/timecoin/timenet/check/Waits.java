@@ -50,7 +50,7 @@ final class Waits {
         Duration nextProgress = PROGRESS_INTERVAL;
         while (true) {
             Optional<String> unmet = expected.unmet();
-            requireNoEnd();
+            throwIfAborted();
             if (unmet.isEmpty()) {
                 return;
             }
@@ -68,12 +68,12 @@ final class Waits {
     }
 
     /** Waits for a moment that may be brief, and returns without it after the timeout. */
-    void atMostUntil(BooleanSupplier moment) {
+    void awaitOrTimeOut(BooleanSupplier moment) {
         Poller.until(
                 timeout,
                 QUICK_POLL_INTERVAL,
                 () -> {
-                    requireNoEnd();
+                    throwIfAborted();
                     return moment.getAsBoolean();
                 });
     }
@@ -86,13 +86,13 @@ final class Waits {
     void pause(Duration time) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
-            requireNoEnd();
+            throwIfAborted();
             Thread.sleep(Duration.ofNanos(Math.min(left, POLL_INTERVAL.toNanos())));
         }
     }
 
     /** Throws like {@link #until} if the check must end now. */
-    void requireNoEnd() {
+    void throwIfAborted() {
         if (isCancelled.getAsBoolean()) {
             throw new CancellationException("the check was interrupted");
         }
