@@ -91,7 +91,7 @@ public final class CoinSelection {
     /** Selects the smallest coin that covers the payment alone. */
     private static Optional<List<Coin>> single(List<Coin> ascending, long amount) {
         return ascending.stream()
-                .filter(coin -> settle(List.of(coin), amount).isPresent())
+                .filter(coin -> covers(coin.value(), amount))
                 .findFirst()
                 .map(List::of);
     }
@@ -106,7 +106,7 @@ public final class CoinSelection {
             if (chosen.size() > MAX_INPUTS) {
                 return Optional.empty();
             }
-            if (sum > amount && settle(chosen, amount).isPresent()) {
+            if (covers(sum, amount)) {
                 return Optional.of(chosen);
             }
         }
@@ -116,13 +116,19 @@ public final class CoinSelection {
     /** Drops every coin that the payment does not need, largest first. */
     private static List<Coin> withoutRedundant(List<Coin> chosen, long amount) {
         List<Coin> kept = new ArrayList<>(chosen);
+        long sum = sum(chosen);
         for (Coin coin : largestFirst(chosen)) {
-            List<Coin> rest = kept.stream().filter(other -> !other.equals(coin)).toList();
-            if (settle(rest, amount).isPresent()) {
+            if (covers(sum - coin.value(), amount)) {
                 kept.remove(coin);
+                sum -= coin.value();
             }
         }
         return kept;
+    }
+
+    /** Whether coins of this sum pay the amount and the least fee, as they do when no change is left. */
+    private static boolean covers(long sum, long amount) {
+        return sum - amount >= Fees.least(amount);
     }
 
     private static Optional<Payment> settle(List<Coin> coins, long amount) {
@@ -132,7 +138,7 @@ public final class CoinSelection {
         if (change < 0) {
             // Without change the outputs are smaller, and with them the fee.
             long rest = sum - amount;
-            return rest >= Fees.least(amount)
+            return covers(sum, amount)
                     ? Optional.of(new Payment(coins, amount, 0, rest))
                     : Optional.empty();
         }
