@@ -151,7 +151,7 @@ public abstract class DataCommand implements Callable<Integer> {
         @Option(
                 names = "--rewind",
                 description =
-                        "Continue the chain from the backup, losing later blocks. Use this only if all masternodes lost their data and all restore the same backup; otherwise the key may double-sign.")
+                        "Continue the chain from the backup, losing later blocks. Use this only if no masternode has later blocks and all restore the same backup; otherwise the key may double-sign.")
         private boolean rewind;
 
         @Option(
