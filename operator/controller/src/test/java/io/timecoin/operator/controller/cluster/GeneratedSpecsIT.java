@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The operator reports a status without errors for any spec that the API server accepts. {@code -Dspecs=N} tries more seeds. */
+/** The operator reports a status without errors for any spec that the API server accepts. {@code -Dspecs=N} tries more seeds, as the nightly workflow does. */
 @ExtendWith(ApiServer.class)
 @Order(1)
 class GeneratedSpecsIT {
@@ -35,7 +35,7 @@ class GeneratedSpecsIT {
         int[] seeds =
                 IntStream.concat(
                                 IntStream.of(SECRET_NAME_WITH_A_SPACE),
-                                IntStream.range(0, Integer.getInteger("specs", 30)))
+                                IntStream.range(0, Integer.getInteger("specs", 10)))
                         .distinct()
                         .toArray();
         int stored = 0;
