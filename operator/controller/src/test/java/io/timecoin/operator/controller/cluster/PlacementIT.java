@@ -8,6 +8,7 @@ import io.timecoin.crds.v1alpha1.status.PlannedWave;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
+import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -66,14 +67,16 @@ class PlacementIT {
     }
 
     @Test
-    void refusedScalingIsReportedWhileAnUpgradeContinues(ApiServer.Running server) {
+    void aClosedNetworkReportsThatItCannotScaleChangesNothingAndStillUpgrades(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
 
+            SortedMap<String, String> before = cluster.versions();
             String more = TestCluster.YAML.replace("replicas: 2", "replicas: 3");
             cluster.apply(more, Behaviour.GOOD);
             assertThat(cluster.awaitCondition("Scaled", "AdmissionClosed").getMessage())
                     .contains("pool gold has 2 masternodes, the spec asks for 3");
+            assertThat(cluster.versions()).isEqualTo(before);
             cluster.apply(more.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
 
             cluster.await("upgraded", now -> "1.1.0".equals(now.version()));

@@ -197,10 +197,15 @@ class RolloutIT {
     }
 
     @Test
-    void unreferencedRevisionsAreDeleted(ApiServer.Running server) {
+    void upgradesFollowAStatusThatChangedWithoutTheOperatorAndDeleteUnreferencedRevisions(ApiServer.Running server) {
         String limited = TestCluster.YAML.replace("rollout:", "rollout:\n    historyLimit: 1");
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap(limited);
+            cluster.stopOperator();
+            TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
+            network.setStatus(network.getStatus().toBuilder().failedRevision("f00").build());
+            cluster.client.resource(network).updateStatus();
+            cluster.startOperator();
             for (String version : List.of("1.1.0", "1.2.0")) {
                 cluster.apply(limited.replace(":1.0.0", ":" + version), Behaviour.GOOD);
                 cluster.await("at " + version, now -> version.equals(now.version()));
@@ -210,22 +215,6 @@ class RolloutIT {
                     "one revision", () -> cluster.all(ControllerRevision.class).size() == 1);
 
             assertThat(cluster.status().history()).hasSize(1);
-        }
-    }
-
-    @Test
-    void staleDecisionDoesNotOverwriteANewerStatus(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            cluster.stopOperator();
-            TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
-            network.setStatus(network.getStatus().toBuilder().failedRevision("f00").build());
-            cluster.client.resource(network).updateStatus();
-
-            cluster.startOperator();
-            cluster.apply(NEXT, Behaviour.GOOD);
-
-            cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
         }
     }
 

@@ -23,7 +23,6 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -200,20 +199,6 @@ class ScalingIT {
                 .withData(Map.of())
                 .withStringData(Map.of(Names.KEY_ENTRY, key.pem()))
                 .build();
-    }
-
-    @Test
-    void closedNetworkDoesNotScale(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            SortedMap<String, String> before = cluster.versions();
-
-            cluster.apply(TestCluster.YAML.replace(GOLD, GOLD.replace("2}", "3}")), Behaviour.GOOD);
-
-            assertThat(cluster.awaitCondition("Scaled", "AdmissionClosed").getMessage())
-                    .contains("pool gold has 2 masternodes, the spec asks for 3");
-            assertThat(cluster.versions()).isEqualTo(before);
-        }
     }
 
     @Test
