@@ -1,11 +1,11 @@
 package io.timecoin.operator.controller;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,8 +127,7 @@ class InstallTest {
     }
 
     private static Stream<Object> documents() throws IOException {
-        KubernetesSerialization yaml = new KubernetesSerialization();
         return Stream.of(Files.readString(RBAC).split("(?m)^---$"))
-                .map(document -> yaml.unmarshal(document));
+                .map(document -> KUBERNETES.unmarshal(document));
     }
 }

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -10,7 +11,6 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfigBuilder;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -157,7 +157,7 @@ class LeadershipTest {
     }
 
     private static Lease parse(String json) {
-        return new KubernetesSerialization().unmarshal(json, Lease.class);
+        return KUBERNETES.unmarshal(json, Lease.class);
     }
 
     private void handle(HttpExchange exchange) throws IOException {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -8,7 +9,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.controller.apply.Applier;
@@ -30,8 +30,6 @@ import java.util.stream.Collectors;
 public final class StubApi implements AutoCloseable {
     /** The explanation of every refusal. */
     public static final String REFUSAL = "a policy forbids it";
-
-    private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     private final Map<String, String> objects = new ConcurrentHashMap<>();
     private final List<String> writes = new CopyOnWriteArrayList<>();
@@ -76,8 +74,10 @@ public final class StubApi implements AutoCloseable {
 
     /** Serves an object that is given in YAML, and returns it. */
     public <T extends HasMetadata> T add(Class<T> kind, String yaml) {
-        T object = JSON.unmarshal(yaml, kind);
-        objects.put(object.getPlural() + "/" + object.getMetadata().getName(), JSON.asJson(object));
+        T object = KUBERNETES.unmarshal(yaml, kind);
+        objects.put(
+                object.getPlural() + "/" + object.getMetadata().getName(),
+                KUBERNETES.asJson(object));
         return object;
     }
 
@@ -144,7 +144,7 @@ public final class StubApi implements AutoCloseable {
         answer(
                 exchange,
                 code,
-                JSON.asJson(
+                KUBERNETES.asJson(
                         Map.of(
                                 "apiVersion",
                                 "v1",

@@ -14,6 +14,7 @@ public final class TestClients {
         // never closes it.
         return new KubernetesClientBuilder()
                 .withHttpClientFactory(new VertxHttpClientFactory())
+                .withKubernetesSerialization(TestSerialization.KUBERNETES)
                 .withConfig(config);
     }
 }

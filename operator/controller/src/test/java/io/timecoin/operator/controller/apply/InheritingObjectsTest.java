@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.apply;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,7 +8,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.spec.InheritedMetadata;
 import io.timecoin.operator.platform.kubernetes.Inheritance;
 import java.util.Map;
@@ -32,10 +32,10 @@ class InheritingObjectsTest {
                 "apiVersion: batch/v1, kind: CronJob, spec: {jobTemplate: {spec: {template: {metadata: {name: a}}}}}"
             })
     void anObjectAndItsTemplatesInheritButNoSelector(String fields) {
-        KubernetesSerialization yaml = new KubernetesSerialization();
-        HasMetadata desired = yaml.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
+        HasMetadata desired = KUBERNETES.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
 
-        JsonNode written = yaml.convertValue(PAY.of(desired, Optional.empty()), JsonNode.class);
+        JsonNode written =
+                KUBERNETES.convertValue(PAY.of(desired, Optional.empty()), JsonNode.class);
 
         assertThat(written.findValues("metadata"))
                 .isNotEmpty()
@@ -62,10 +62,10 @@ class InheritingObjectsTest {
         InheritingObjects objects =
                 new InheritingObjects(
                         new Inheritance(new InheritedMetadata(Map.of(), annotations)));
-        KubernetesSerialization yaml = new KubernetesSerialization();
-        HasMetadata desired = yaml.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
+        HasMetadata desired = KUBERNETES.unmarshal("---\n{metadata: {name: a}, " + fields + "}");
 
-        JsonNode written = yaml.convertValue(objects.of(desired, Optional.empty()), JsonNode.class);
+        JsonNode written =
+                KUBERNETES.convertValue(objects.of(desired, Optional.empty()), JsonNode.class);
 
         assertThat(written.findValues("metadata"))
                 .map(metadata -> metadata.path("annotations"))

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.cluster;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,7 +8,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,8 +131,6 @@ class CrdRulesIT {
 
     private static final Path CRD = Path.of("../../crds/timenetworks.time-coin.io.yaml");
 
-    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
-
     @ParameterizedTest
     @FieldSource("REFUSED")
     void rejectsInvalidAndAcceptsValidSpecs(String row, ApiServer.Running server) {
@@ -252,6 +250,6 @@ class CrdRulesIT {
     }
 
     private static GenericKubernetesResource parse(String yaml) {
-        return SERIALIZATION.unmarshal(yaml, GenericKubernetesResource.class);
+        return KUBERNETES.unmarshal(yaml, GenericKubernetesResource.class);
     }
 }

@@ -1,5 +1,7 @@
 package io.timecoin.operator.controller.cluster;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
@@ -8,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.List;
  * @param path the field as the API server names it, such as {@code spec.masternodes[0].replicas}
  */
 record OutOfBounds(String path, JsonNode value) {
-    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /** One violation for each bound, pattern and enumeration of the project's own spec fields. */
@@ -70,7 +70,7 @@ record OutOfBounds(String path, JsonNode value) {
         try {
             ObjectNode document = (ObjectNode) new YAMLMapper().readTree(yaml);
             set(document, List.of(path.split("\\.")));
-            return SERIALIZATION.unmarshal(document.toString(), GenericKubernetesResource.class);
+            return KUBERNETES.unmarshal(document.toString(), GenericKubernetesResource.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,11 +1,11 @@
 package io.timecoin.operator.controller.cluster;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
@@ -32,10 +32,9 @@ class OverlayIT {
     @Test
     void serverSideApplyOfOnePoolKeepsTheOthers(ApiServer.Running server) {
         try (KubernetesClient client = server.client()) {
-            KubernetesSerialization yaml = new KubernetesSerialization();
             for (String document : new String[] {TestCluster.YAML, ONE_POOL}) {
                 GenericKubernetesResource network =
-                        yaml.unmarshal(
+                        KUBERNETES.unmarshal(
                                 document.replace("{name: testnet}", "{name: overlay}"),
                                 GenericKubernetesResource.class);
                 network.getMetadata().setNamespace("default");

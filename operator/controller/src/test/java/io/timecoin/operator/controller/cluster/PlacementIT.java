@@ -67,7 +67,8 @@ class PlacementIT {
     }
 
     @Test
-    void aClosedNetworkReportsThatItCannotScaleChangesNothingAndStillUpgrades(ApiServer.Running server) {
+    void aClosedNetworkReportsThatItCannotScaleChangesNothingAndStillUpgrades(
+            ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
 

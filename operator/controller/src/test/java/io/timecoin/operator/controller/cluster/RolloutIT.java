@@ -197,7 +197,8 @@ class RolloutIT {
     }
 
     @Test
-    void upgradesFollowAStatusThatChangedWithoutTheOperatorAndDeleteUnreferencedRevisions(ApiServer.Running server) {
+    void upgradesFollowAStatusThatChangedWithoutTheOperatorAndDeleteUnreferencedRevisions(
+            ApiServer.Running server) {
         String limited = TestCluster.YAML.replace("rollout:", "rollout:\n    historyLimit: 1");
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap(limited);

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.console;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,7 +9,6 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
@@ -82,7 +82,7 @@ class ConsoleRequestsTest {
     }
 
     private static TimeNetwork network() {
-        return new KubernetesSerialization().unmarshal(NETWORK, TimeNetwork.class);
+        return KUBERNETES.unmarshal(NETWORK, TimeNetwork.class);
     }
 
     private static ConfigMap request(String action, boolean immutable) {

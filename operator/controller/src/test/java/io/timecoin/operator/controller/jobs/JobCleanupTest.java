@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.jobs;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -157,7 +157,7 @@ class JobCleanupTest {
         Job job = new RestoreJobs(network, restore.spec()).direct(set);
         job.getSpec().setTemplate(NodeJobs.withHash(job.getSpec().getTemplate()));
         job.getMetadata().setUid("job");
-        api.add(Job.class, new KubernetesSerialization().asYaml(job));
+        api.add(Job.class, KUBERNETES.asYaml(job));
         api.add(
                 Pod.class,
                 "metadata: {name: restore}\nspec: {}\nstatus: {phase: Pending, conditions: [{reason: Unschedulable, message: unbound claims}]}");

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.jobs;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -7,7 +8,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
 import java.time.Instant;
 import java.util.List;
@@ -115,6 +115,6 @@ class JobOutcomeTest {
                 kind: Pod
                 metadata: {name: job, creationTimestamp: "2026-11-01T03:00:00Z"}
                 """;
-        return new KubernetesSerialization().unmarshal(head + body, Pod.class);
+        return KUBERNETES.unmarshal(head + body, Pod.class);
     }
 }

@@ -1,9 +1,9 @@
 package io.timecoin.operator.controller.jobs;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,7 +60,7 @@ class PreflightOutcomeTest {
                 status: {%s}
                 """
                         .formatted(status);
-        return PreflightOutcome.of(new KubernetesSerialization().unmarshal(pod, Pod.class))
+        return PreflightOutcome.of(KUBERNETES.unmarshal(pod, Pod.class))
                 .map(String::valueOf)
                 .orElse("none");
     }

@@ -1,10 +1,10 @@
 package io.timecoin.operator.controller.observe;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.operator.rollout.network.ContainerState.Running;
 import io.timecoin.operator.rollout.network.ContainerState.Waiting;
 import org.junit.jupiter.api.Test;
@@ -73,19 +73,18 @@ class PodStatusViewTest {
 
     private static PodStatusView pod(String before, String node) {
         return new PodStatusView(
-                new KubernetesSerialization()
-                        .unmarshal(
-                                """
-                                apiVersion: v1
-                                kind: Pod
-                                metadata: {name: testnet-gold-0-0}
-                                status:
-                                  phase: Pending
-                                  initContainerStatuses: [%s]
-                                  containerStatuses: [%s]
-                                """
-                                        .formatted(before, node),
-                                Pod.class));
+                KUBERNETES.unmarshal(
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: testnet-gold-0-0}
+                        status:
+                          phase: Pending
+                          initContainerStatuses: [%s]
+                          containerStatuses: [%s]
+                        """
+                                .formatted(before, node),
+                        Pod.class));
     }
 
     @ParameterizedTest

@@ -1,10 +1,10 @@
 package io.timecoin.operator.controller.observe;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,11 +33,10 @@ class TerminationMessageTest {
                     """)
     void aValueIsQuotedUnlessItMayComeFromASecret(String sources, boolean isQuoted) {
         Pod pod =
-                new KubernetesSerialization()
-                        .unmarshal(
-                                "spec: {containers: [{name: node, env: [{name: TIME_LOG_FORMAT, value: x}%s]}]}"
-                                        .formatted(sources),
-                                Pod.class);
+                KUBERNETES.unmarshal(
+                        "spec: {containers: [{name: node, env: [{name: TIME_LOG_FORMAT, value: x}%s]}]}"
+                                .formatted(sources),
+                        Pod.class);
 
         String message =
                 TerminationMessage.of(

@@ -1,9 +1,9 @@
 package io.timecoin.operator.controller.resources;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares whole objects with golden files, because an accidental change to a builder restarts every masternode. */
 class GoldenObjectsTest {
-    private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final String NETWORK =
             """
             apiVersion: time-coin.io/v1alpha1
@@ -62,7 +61,7 @@ class GoldenObjectsTest {
     void matchesItsGoldenFile(String name) {
         TimeNetwork network = TimeNetworkCodec.parse(NETWORK);
 
-        assertThat(YAML.asYaml(build(name, network))).isEqualTo(expected(name));
+        assertThat(KUBERNETES.asYaml(build(name, network))).isEqualTo(expected(name));
     }
 
     private static HasMetadata build(String name, TimeNetwork network) {

@@ -1,9 +1,9 @@
 package io.timecoin.operator.controller.storage;
 
+import static io.timecoin.operator.controller.TestSerialization.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import java.time.Instant;
@@ -51,7 +51,7 @@ class UnboundClaimsTest {
                 """
                         .formatted(CREATED, spec);
         return UnboundClaims.condition(
-                List.of(new KubernetesSerialization().unmarshal(yaml, PersistentVolumeClaim.class)),
+                List.of(KUBERNETES.unmarshal(yaml, PersistentVolumeClaim.class)),
                 CREATED.plusSeconds(ageSeconds));
     }
 }
