@@ -97,7 +97,14 @@ final class PodTemplate {
      * Neither is a reason to restart a Pod.
      */
     static boolean areEquivalent(PodTemplateSpec one, PodTemplateSpec other, TimeNetwork network) {
-        return one.equals(other) || normalized(one, network).equals(normalized(other, network));
+        // Normalizing copies both templates several times, and most revisions differ in the image.
+        return images(one).equals(images(other))
+                && (one.equals(other)
+                        || normalized(one, network).equals(normalized(other, network)));
+    }
+
+    private static List<String> images(PodTemplateSpec template) {
+        return template.getSpec().getContainers().stream().map(Container::getImage).toList();
     }
 
     private static PodTemplateSpec normalized(PodTemplateSpec template, TimeNetwork network) {
