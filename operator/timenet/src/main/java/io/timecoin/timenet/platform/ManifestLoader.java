@@ -35,7 +35,8 @@ public final class ManifestLoader {
     /** The size limit in bytes; a cluster rejects objects of even half this size. */
     private static final int MAX_SIZE = 4 << 20;
 
-    private final TimeNetworkChecker checker = new TimeNetworkChecker();
+    /** Shared, because it parses the CRD and compiles its rules, and one command may use several loaders. */
+    private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
 
     /**
      * Reads and validates the TimeNetwork in a file.
@@ -57,7 +58,7 @@ public final class ManifestLoader {
                             + KIND);
         }
         convertGenesisTimeToUtc(networks.getFirst(), notices);
-        TimeNetwork network = accepted(file.toString(), checker.check(networks.getFirst()));
+        TimeNetwork network = accepted(file.toString(), CHECKER.check(networks.getFirst()));
         List<String> mistyped = SpecAddresses.problems(network.getSpec());
         if (!mistyped.isEmpty()) {
             throw CommandException.refused(file.toString(), mistyped);
@@ -129,12 +130,12 @@ public final class ManifestLoader {
 
     /** Validates an update, including that immutable fields are unchanged. */
     public TimeNetwork checkChange(TimeNetwork old, TimeNetwork changed, String source) {
-        return accepted(source, checker.checkUpdate(old, TimeNetworkCodec.toTree(changed)));
+        return accepted(source, CHECKER.checkUpdate(old, TimeNetworkCodec.toTree(changed)));
     }
 
     /** Lists every validation error of an update. */
     public List<String> problemsOfChange(TimeNetwork old, TimeNetwork changed) {
-        return switch (checker.checkUpdate(old, TimeNetworkCodec.toTree(changed))) {
+        return switch (CHECKER.checkUpdate(old, TimeNetworkCodec.toTree(changed))) {
             case CheckResult.Accepted _ -> List.of();
             case CheckResult.Refused refused ->
                     refused.problems().stream().map(Problem::toString).toList();
@@ -147,7 +148,7 @@ public final class ManifestLoader {
         if (tree.path("spec") instanceof ObjectNode spec) {
             spec.put("image", image);
         }
-        return accepted("--image", checker.checkUpdate(network, tree));
+        return accepted("--image", CHECKER.checkUpdate(network, tree));
     }
 
     /** Returns a copy with another {@code spec.endorse}. */
@@ -156,14 +157,14 @@ public final class ManifestLoader {
         if (tree.path("spec") instanceof ObjectNode spec) {
             nodeIds.forEach(spec.putArray("endorse")::add);
         }
-        return accepted("spec.endorse", checker.checkUpdate(network, tree));
+        return accepted("spec.endorse", CHECKER.checkUpdate(network, tree));
     }
 
     /** Returns a copy with an annotation set. */
     public TimeNetwork withAnnotation(TimeNetwork network, String key, String value) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         tree.withObject("/metadata/annotations").put(key, value);
-        return accepted(key, checker.checkUpdate(network, tree));
+        return accepted(key, CHECKER.checkUpdate(network, tree));
     }
 
     /** Returns a copy with {@code spec.rollout.paused} set. */
@@ -172,7 +173,7 @@ public final class ManifestLoader {
         if (tree.path("spec") instanceof ObjectNode spec) {
             spec.withObjectProperty("rollout").put("paused", paused);
         }
-        return accepted("spec.rollout.paused", checker.checkUpdate(network, tree));
+        return accepted("spec.rollout.paused", CHECKER.checkUpdate(network, tree));
     }
 
     /**
@@ -194,7 +195,7 @@ public final class ManifestLoader {
         lost.stream()
                 .filter(name -> !spec.isLost(name))
                 .forEach(name -> tree.withArray("/spec/recovery/lost").add(name));
-        return accepted("spec.recovery.lost", checker.checkUpdate(network, tree));
+        return accepted("spec.recovery.lost", CHECKER.checkUpdate(network, tree));
     }
 
     /** Returns a copy whose nodes accept the given recovery. */
@@ -203,7 +204,7 @@ public final class ManifestLoader {
         if (!network.getSpec().acceptedRecoveries().contains(recovery)) {
             tree.withArray("/spec/recovery/accepted").add(recovery);
         }
-        return accepted("spec.recovery.accepted", checker.checkUpdate(network, tree));
+        return accepted("spec.recovery.accepted", CHECKER.checkUpdate(network, tree));
     }
 
     /** Keeps the running {@code spec.recovery} if the manifest has none, like {@code kubectl apply}. */
@@ -223,7 +224,7 @@ public final class ManifestLoader {
         if (tree.path("spec") instanceof ObjectNode spec) {
             spec.put("deregistered", deregistered);
         }
-        return accepted("spec.deregistered", checker.checkUpdate(network, tree));
+        return accepted("spec.deregistered", CHECKER.checkUpdate(network, tree));
     }
 
     private static String text(Path file) {
