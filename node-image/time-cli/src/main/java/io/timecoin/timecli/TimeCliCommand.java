@@ -107,13 +107,16 @@ public final class TimeCliCommand {
 
     /** Builds only the part of the parser that these arguments need. */
     static CommandLine commandLine(CliContext context, List<String> arguments) {
-        CommandTree tree = tree(context);
-        return tree.commandLine(arguments)
+        return tree(context, arguments)
+                .commandLine(arguments)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(new UsageErrors(context.terminal(), tree, HABITS));
+                .setParameterExceptionHandler((error, typed) ->
+                        new UsageErrors(context.terminal(), tree(context, List.of()), HABITS)
+                                .handleParseException(error, typed));
     }
 
-    private static CommandTree tree(CliContext context) {
+    /** Leaves out the JSON-RPC commands if the arguments start with another one, because parsing their document is slow. */
+    private static CommandTree tree(CliContext context, List<String> arguments) {
         List<CommandTree> commands = new ArrayList<>();
         commands.add(WalletCommand.tree(context));
         commands.addAll(
@@ -122,6 +125,15 @@ public final class TimeCliCommand {
                         new RequestPayment(context),
                         new FinalityCommand(context)));
         commands.add(MasternodeCommand.tree(context));
+        if (arguments.isEmpty()
+                || commands.stream().noneMatch(one -> one.name().equals(arguments.getFirst()))) {
+            commands.addAll(methodCommands(context));
+        }
+        return CommandTree.of(new TimeCliCommand(), commands);
+    }
+
+    private static List<CommandTree> methodCommands(CliContext context) {
+        List<CommandTree> commands = new ArrayList<>();
         OpenRpc document = OpenRpc.read();
         JsonNode schemas = document.document().at("/components/schemas");
         for (ApiMethod method : document.methods()) {
@@ -133,6 +145,6 @@ public final class TimeCliCommand {
                                     List.of()))
                     .ifPresent(commands::add);
         }
-        return CommandTree.of(new TimeCliCommand(), commands);
+        return commands;
     }
 }
