@@ -45,14 +45,6 @@
 
   <build>
     <plugins>
-      <!-- Tests replace System.out, so they need processes, not threads. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
       <!-- target/lib is the whole class path that the launcher runs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

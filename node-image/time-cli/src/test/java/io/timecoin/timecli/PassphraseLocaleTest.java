@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.wallet.CheapWallets;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
-import io.timecoin.wallet.WalletFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ class PassphraseLocaleTest {
     /** "schöne Grüße 漢" as UTF-8 escapes for {@code printf}, independent of this process's encoding. */
     private static final String OCTAL = "sch\\303\\266ne Gr\\303\\274\\303\\237e \\346\\274\\242";
 
-    private static final char[] PASSPHRASE = "schöne Grüße 漢".toCharArray();
+    private static final String PASSPHRASE = "schöne Grüße 漢";
 
     @TempDir private Path folder = Path.of("");
 
@@ -33,7 +33,7 @@ class PassphraseLocaleTest {
                         NetworkType.TESTNET,
                         Hash.ZERO,
                         new Mnemonic(Bytes.fromHex("00".repeat(32))));
-        WalletFile.create(file, wallet, PASSPHRASE).close();
+        CheapWallets.create(file, wallet, PASSPHRASE);
 
         assertThat(inLocaleC(OCTAL, "wallet", "addresses", "-w", file.toString()))
                 .isEqualTo(wallet.keys().keySet().iterator().next() + "\n");

@@ -123,9 +123,8 @@ class TimeCliTest extends WithStubNode {
 
     @Test
     @Tag("slow")
-    void balanceCountsAllCoinsHoweverManyPagesTheyFill() {
-        wallet("create", "--genesis", file("genesis.json"));
-        String owner = out().strip();
+    void balanceCountsAllCoinsHoweverManyPagesTheyFill() throws IOException {
+        String owner = createWallet().addresses(0, 1).getFirst().toString();
         node.answer("listunspent", StubNode.coins(owner, 11_007));
 
         assertThat(

@@ -39,11 +39,6 @@ class WalletCommandsTest extends WithStubNode {
         super(folder);
     }
 
-    private void createWallet() throws IOException {
-        Wallet wallet = Wallet.create(GENESIS.type(), GENESIS.hash(), Mnemonic.generate());
-        CheapWallets.create(folder.resolve("wallet"), wallet, "correct horse");
-    }
-
     @Test
     @Tag("slow")
     void walletIsMadeWithoutANodeAndShowsItsAddresses() {

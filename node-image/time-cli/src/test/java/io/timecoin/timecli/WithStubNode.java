@@ -9,6 +9,9 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
+import io.timecoin.wallet.CheapWallets;
+import io.timecoin.wallet.Mnemonic;
+import io.timecoin.wallet.Wallet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -62,6 +65,13 @@ abstract class WithStubNode {
     @AfterEach
     void close() {
         node.close();
+    }
+
+    /** Writes a wallet file that opens quickly. */
+    Wallet createWallet() throws IOException {
+        Wallet wallet = Wallet.create(GENESIS.type(), GENESIS.hash(), Mnemonic.generate());
+        CheapWallets.create(folder.resolve("wallet"), wallet, "correct horse");
+        return wallet;
     }
 
     int wallet(String... arguments) {
