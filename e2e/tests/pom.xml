@@ -20,6 +20,8 @@
     <!-- The quick run has one integration test. -->
     <skipITs>false</skipITs>
     <integration-tests>**/FirstStepsIT.java</integration-tests>
+    <!-- Whether the run includes TestnetIT, whose image SharedBuilds then builds with the others. -->
+    <builds.testnet>false</builds.testnet>
   </properties>
 
   <dependencies>
@@ -87,6 +89,7 @@
           </includes>
           <systemPropertyVariables>
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
+            <builds.testnet>${builds.testnet}</builds.testnet>
             <!-- A test that times out must remove its networks before this JVM exits. Each of its waits has a timeout too. -->
             <junit.jupiter.execution.timeout.thread.mode.default>SAME_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>
@@ -112,6 +115,7 @@
       <id>all</id>
       <properties>
         <integration-tests>**/*IT.java,!**/FirstStepsIT.java</integration-tests>
+        <builds.testnet>true</builds.testnet>
       </properties>
     </profile>
   </profiles>

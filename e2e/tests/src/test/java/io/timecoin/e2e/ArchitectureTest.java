@@ -6,6 +6,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the layers of docs/architecture.md on the main classes of all modules. */
@@ -99,7 +101,7 @@ class ArchitectureTest {
                                     .map(module -> Path.of("../..", module, "target", "classes"))
                                     .toList());
 
-    private final Map<String, Set<String>> modulesByPackage =
+    private static final Map<String, Set<String>> MODULES_BY_PACKAGE =
             CLASSES.stream()
                     .collect(
                             Collectors.groupingBy(
@@ -109,9 +111,9 @@ class ArchitectureTest {
 
     @Test
     void everyModuleIsBuiltAndNoPackageSpansTwo() {
-        assertThat(modulesByPackage.values().stream().flatMap(Set::stream))
+        assertThat(MODULES_BY_PACKAGE.values().stream().flatMap(Set::stream))
                 .containsAll(MAY_USE.keySet());
-        assertThat(modulesByPackage)
+        assertThat(MODULES_BY_PACKAGE)
                 .allSatisfy((name, modules) -> assertThat(modules).as(name).hasSize(1));
     }
 
@@ -119,9 +121,8 @@ class ArchitectureTest {
     void modulesUseOnlyTheLayersBelowThem() {
         List<String> forbidden =
                 CLASSES.stream()
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(use -> !mayUse(use.getOriginClass(), use.getTargetClass()))
-                        .map(use -> use.getDescription())
+                        .flatMap(ArchitectureTest::forbiddenUses)
+                        .map(Dependency::getDescription)
                         .toList();
 
         assertThat(forbidden).isEmpty();
@@ -232,9 +233,14 @@ class ArchitectureTest {
                                 && access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));
     }
 
-    private boolean mayUse(JavaClass origin, JavaClass target) {
+    private static Stream<Dependency> forbiddenUses(JavaClass origin) {
         String module = module(origin);
-        return modulesByPackage.getOrDefault(target.getPackageName(), Set.of()).stream()
+        return origin.getDirectDependenciesFromSelf().stream()
+                .filter(use -> !mayUse(module, use.getTargetClass()));
+    }
+
+    private static boolean mayUse(String module, JavaClass target) {
+        return MODULES_BY_PACKAGE.getOrDefault(target.getPackageName(), Set.of()).stream()
                 .allMatch(used ->
                         used.equals(module)
                                 || MAY_USE.getOrDefault(module, Set.of()).contains(used));

@@ -34,7 +34,7 @@ public final class SharedBuilds implements BeforeAllCallback {
 
     private static void buildArchives() {
         SharedImages.productArchives();
-        if (DockerClientFactory.instance().isDockerAvailable()) {
+        if (Boolean.getBoolean("builds.testnet") && DockerClientFactory.instance().isDockerAvailable()) {
             SharedImages.testnetArchive();
         }
     }
