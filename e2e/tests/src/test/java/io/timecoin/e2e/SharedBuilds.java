@@ -34,7 +34,8 @@ public final class SharedBuilds implements BeforeAllCallback {
 
     private static void buildArchives() {
         SharedImages.productArchives();
-        if (Boolean.getBoolean("builds.testnet") && DockerClientFactory.instance().isDockerAvailable()) {
+        if (Boolean.getBoolean("builds.testnet")
+                && DockerClientFactory.instance().isDockerAvailable()) {
             SharedImages.testnetArchive();
         }
     }

@@ -68,6 +68,16 @@ class TestCommandTest {
     }
 
     @Test
+    void mavenGetsTheSerialCollectorUnlessTheUserChoseOne() throws Exception {
+        repository.tool("mvn", "echo \"$MAVEN_OPTS\"");
+
+        assertThat(test().output()).contains("-XX:+UseSerialGC");
+        assertThat(test(Map.of("MAVEN_OPTS", "-XX:+UseG1GC")).output())
+                .contains("-XX:+UseG1GC")
+                .doesNotContain("Serial");
+    }
+
+    @Test
     void allAddsTheProfileAndKeepsMavensExitCode() throws Exception {
         maven(3);
 
