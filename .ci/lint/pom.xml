@@ -136,6 +136,8 @@
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
+            <!-- The checks end with flow analysis, and nothing uses class files. -->
+            <arg>--should-stop=ifNoError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <!-- InlineMeSuggester would make the published libraries depend on Error Prone's annotations. -->
             <arg>-Xplugin:ErrorProne -Xep:InlineMeSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
