@@ -3,6 +3,7 @@ package io.timecoin.node.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +54,8 @@ class RebuildMemoryTest {
         private Rebuilder() {}
 
         static void main(String[] arguments) {
+            // As in a node. The JDK's AES would take most of the test's time.
+            AmazonCorrettoCryptoProvider.install();
             TestChain chain = new TestChain();
             try (ChainStore store = ChainStore.open(Path.of(arguments[0]), chain.identity())) {
                 store.rebuild(chain.genesis());
