@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.event.Write;
-import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Gatherers;
@@ -40,7 +41,7 @@ class PaymentSizeTest {
             if (format == 2) {
                 Housework.migrate(store);
             }
-            pay(store, COINS / perBlock + 1, perBlock, masternodes, batch);
+            warmUp(store, perBlock, masternodes, batch);
             long before = bytes("before");
             int blocks = COINS / perBlock;
 
@@ -57,7 +58,7 @@ class PaymentSizeTest {
         try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
             store.write(payments.begin(COINS));
             Housework.migrate(store);
-            pay(store, 3, COINS / 2, masternodes, 8);
+            warmUp(store, COINS / 2, masternodes, 8);
             long before = bytes("before");
             List<Transaction> paid = payments.pay(COINS);
 
@@ -71,6 +72,17 @@ class PaymentSizeTest {
         }
     }
 
+    /**
+     * Spends the first coins, which share a txid and so compress better than later ones. Only the last block needs locks and certificates:
+     * it leaves the same rows behind as the last measured one.
+     */
+    private void warmUp(ChainStore store, int perBlock, int masternodes, int batch) {
+        for (int i = 0; i < COINS / perBlock; i++) {
+            store.write(List.of(payments.commit(payments.pay(perBlock))));
+        }
+        pay(store, 1, perBlock, masternodes, batch);
+    }
+
     private void pay(ChainStore store, int blocks, int perBlock, int masternodes, int batch) {
         for (int i = 0; i < blocks; i++) {
             List<Transaction> paid = payments.pay(perBlock);
@@ -78,15 +90,14 @@ class PaymentSizeTest {
         }
     }
 
-    /** Measures a backup, whose files are fully compacted. */
+    /** Measures the copy that a backup consists of, whose files are fully compacted. */
     private long bytes(String name) {
-        Backup.create(
-                directory.resolve("data"),
-                directory.resolve(name),
-                chain.proof(),
-                ProgressListener.NONE);
-        return StoreSummary.read(directory.resolve(name)).fileBytes().values().stream()
-                .mapToLong(Long::longValue)
-                .sum();
+        Path target = directory.resolve(name);
+        try (Database source = StoreFiles.openForReading(directory.resolve("data"))) {
+            source.copyTo(target, Column.CONSENSUS, _ -> {});
+        }
+        try (Database copy = Database.openForReading(target).orElseThrow()) {
+            return copy.fileBytes();
+        }
     }
 }
