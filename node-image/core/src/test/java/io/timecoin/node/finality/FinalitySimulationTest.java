@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 class FinalitySimulationTest {
-    private static final int SEEDS = Integer.getInteger("simulation.finality", 20);
+    /** Two of them have seven masternodes. {@code .ci/nightly} runs further ones. */
+    private static final int SEEDS = Integer.getInteger("simulation.finality", 6);
+
     private static final int STEPS = 3_000;
 
     /** Seeds within which each planted defect must be found. */

@@ -53,13 +53,15 @@ final class OneApprover {
 
     private final StubSignatures keys = new StubSignatures();
     private final Signer owner = keys.signer("owner");
+    private final Bytes script =
+            Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
     private final List<Signer> signers =
             IntStream.range(0, 6).mapToObj(i -> keys.signer("approver " + i)).toList();
     private final TransactionRules rules =
             new TransactionRules(NetworkType.TESTNET, FinalityWorld.CHAIN, keys);
     private final Map<OutPoint, Utxo> unspent = new HashMap<>();
     private final Utxo coin =
-            Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin")), 0), new TxOutput(COIN, script()));
+            Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin")), 0), new TxOutput(COIN, script));
     private final List<List<Integer>> sets = new ArrayList<>(List.of(List.of(0, 1, 2, 3)));
     final MemoryFinalityStore disk = new MemoryFinalityStore();
     final Finality finality = restarted();
@@ -195,10 +197,10 @@ final class OneApprover {
         List<TxInput> inputs = new ArrayList<>();
         for (int i = 0; i < coins; i++) {
             OutPoint outpoint = new OutPoint(parent, i);
-            unspent.put(outpoint, Utxo.of(outpoint, new TxOutput(COIN, script())));
+            unspent.put(outpoint, Utxo.of(outpoint, new TxOutput(COIN, script)));
             inputs.add(new TxInput(outpoint, Bytes.EMPTY, 0));
         }
-        List<TxOutput> outputs = List.of(new TxOutput(coins * (COIN - COIN / 500), script()));
+        List<TxOutput> outputs = List.of(new TxOutput(coins * (COIN - COIN / 500), script));
         return SpendProof.sign(
                 FinalityWorld.CHAIN, new Transaction(1, inputs, outputs, 0, 0), owner);
     }
@@ -268,7 +270,7 @@ final class OneApprover {
                 new Transaction(
                         1,
                         spends.stream().map(spend -> new TxInput(spend, Bytes.EMPTY, 0)).toList(),
-                        Collections.nCopies(outputs, new TxOutput(value, script())),
+                        Collections.nCopies(outputs, new TxOutput(value, script)),
                         0,
                         0);
         return SpendProof.sign(FinalityWorld.CHAIN, bare, owner);
@@ -279,7 +281,7 @@ final class OneApprover {
         Utxo made =
                 Utxo.of(
                         new OutPoint(Sha256.hash(Bytes.utf8("coin " + minted++)), 0),
-                        new TxOutput(value, script()));
+                        new TxOutput(value, script));
         unspent.put(made.outpoint(), made);
         return made;
     }
@@ -290,7 +292,7 @@ final class OneApprover {
         List<TxOutput> outputs = new ArrayList<>(small.outputs());
         outputs.addAll(
                 Collections.nCopies(
-                        (int) (bytes - Bincode.size(small)) / 54, new TxOutput(0, script())));
+                        (int) (bytes - Bincode.size(small)) / 54, new TxOutput(0, script)));
         return SpendProof.sign(
                 FinalityWorld.CHAIN, new Transaction(1, small.inputs(), outputs, 0, 0), owner);
     }
@@ -319,7 +321,7 @@ final class OneApprover {
     List<Transaction> payments(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(i -> new OutPoint(coin.outpoint().txid(), i))
-                .map(outpoint -> Utxo.of(outpoint, new TxOutput(COIN, script())))
+                .map(outpoint -> Utxo.of(outpoint, new TxOutput(COIN, script)))
                 .peek(made -> unspent.put(made.outpoint(), made))
                 .map(made -> spend(made, 0))
                 .toList();
@@ -336,14 +338,10 @@ final class OneApprover {
                 new Transaction(
                         1,
                         List.of(new TxInput(spent.outpoint(), Bytes.EMPTY, 0)),
-                        List.of(new TxOutput(sent, script())),
+                        List.of(new TxOutput(sent, script)),
                         0,
                         timestamp);
         return SpendProof.sign(FinalityWorld.CHAIN, bare, owner);
-    }
-
-    private Bytes script() {
-        return Bytes.utf8(Address.of(owner.publicKey(), NetworkType.TESTNET).toString());
     }
 
     private final class Chain implements FinalityChain {

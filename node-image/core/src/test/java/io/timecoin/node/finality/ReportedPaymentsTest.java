@@ -312,46 +312,36 @@ class ReportedPaymentsTest extends ScriptedVoters {
                 .sum();
     }
 
+    /** One test, because taking over the largest report is slow. */
     @Test
     @Tag("slow")
-    void theLargestReportCompletesButNoTruncatedCopyOfIt() {
-        List<Transaction> largest =
-                world.payments(LockReport.MAX_PARTS * LockReport.MAX_TRANSACTIONS);
+    void theLargestReportCompletesButNoTruncatedCopyAndAVoterWithMoreLocksReportsItsOwn() {
+        Transaction own = world.payment();
+        assertThat(approvedAfter(own)).containsExactly(own.txid());
+        List<Transaction> largest = world.payments(LockReport.MAX_REPORTED);
         changeSet();
 
         int copies = 0;
         while (!node.hasTakenOver() && copies++ < 20) {
-            assertThat(world.disk.pending()).isEmpty();
+            assertThat(world.disk.pending()).containsExactly(own);
             report(REPORTER, largest);
         }
 
         assertThat(copies).isBetween(2, 20);
-        assertThat(world.disk.pending().count()).isEqualTo(largest.size());
-        assertThat(node.reportOf(0)).hasSize(LockReport.MAX_PARTS);
-        world.disk.saveLocks(world.payment(), 1);
-        assertThat(world.restarted().reportOf(0)).isEmpty();
-    }
-
-    @Test
-    @Tag("slow")
-    void aVoterWhoseTakenOverLocksFitNoReportStillReportsItsOwn() {
-        Transaction own = world.payment();
-        assertThat(approvedAfter(own)).containsExactly(own.txid());
-        List<Transaction> others = world.payments(LockReport.MAX_REPORTED);
-        changeSet();
-
-        for (int copies = 0; !node.hasTakenOver() && copies < 20; copies++) {
-            report(REPORTER, others);
-        }
-
         assertThat(node.hasTakenOver()).isTrue();
-        assertThat(node.lockedPayments(NOW)).isEqualTo(LockReport.MAX_REPORTED + 1);
+        assertThat(node.lockedPayments(NOW)).isEqualTo(largest.size() + 1);
         assertThat(node.reportOf(0))
                 .singleElement()
                 .satisfies(report -> {
                     assertThat(report.txids()).containsExactly(own.txid());
                     assertThat(report.takenOver()).isEmpty();
                 });
+        assertThat(world.restarted().reportOf(0)).isEmpty();
+
+        take(world.commit(NOW, own));
+
+        assertThat(world.disk.pending().count()).isEqualTo(largest.size());
+        assertThat(node.reportOf(0)).hasSize(LockReport.MAX_PARTS);
     }
 
     @Test
