@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +28,8 @@ class ChainStoreContractTest extends StoreContract<Path> {
     private static final ChainVerifier VERIFIER =
             new ChainVerifier(GENESIS, (_, _, _) -> true, Optional.empty(), List.of());
 
+    @TempDir private static Path emptyStore;
+
     private final int format;
     private final Map<Path, ChainStore> running = new HashMap<>();
     @TempDir private Path folder;
@@ -36,6 +39,11 @@ class ChainStoreContractTest extends StoreContract<Path> {
         this.format = format;
     }
 
+    @BeforeAll
+    static void createAnEmptyStore() {
+        ChainStore.open(emptyStore, IDENTITY).close();
+    }
+
     @AfterEach
     void stopAll() {
         running.values().forEach(ChainStore::close);
@@ -43,6 +51,10 @@ class ChainStoreContractTest extends StoreContract<Path> {
 
     @Override
     protected Path create() {
+        return Directories.copy(emptyStore, unusedPath());
+    }
+
+    private Path unusedPath() {
         created++;
         return folder.resolve("data-" + created);
     }
@@ -96,7 +108,7 @@ class ChainStoreContractTest extends StoreContract<Path> {
     @Override
     protected void restore(Path directory, Path source) {
         stop(directory);
-        Path backup = create();
+        Path backup = unusedPath();
         Backup.create(source, backup, VERIFIER, ProgressListener.NONE);
         Backup.restore(backup, directory, IDENTITY, VERIFIER, false, ProgressListener.NONE);
     }
@@ -104,7 +116,7 @@ class ChainStoreContractTest extends StoreContract<Path> {
     @Override
     protected void importSnapshot(Path directory, Path source) {
         stop(directory);
-        Path file = create();
+        Path file = unusedPath();
         Snapshot.export(source, file, GENESIS, OptionalLong.empty(), ProgressListener.NONE);
         Snapshot.restore(file, directory, IDENTITY, VERIFIER, false, ProgressListener.NONE);
     }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,19 +27,23 @@ class IndexMigrationTest {
     @TempDir private Path directory;
     private final TestChain chain = new TestChain();
     private final TestPayments payments = new TestPayments(chain, 1);
-    private Utxo resting;
 
     private ChainStore open(String name) {
         return ChainStore.open(directory.resolve(name), chain.identity());
     }
 
     /** Writes a store in format 1, with a block that needs more than one migration step. */
-    @BeforeEach
-    void write() {
+    private Utxo writeLargeStore() {
+        return writeStore(1_300, 10, 0, 130, 1_200, 0, 300);
+    }
+
+    /** Returns a coin that no block spends. */
+    private Utxo writeStore(int coins, int... paymentsOfBlocks) {
         try (ChainStore store = open("data")) {
-            store.write(payments.begin(1_300));
-            resting = payments.coin();
-            IntStream.of(10, 0, 130, 1_200, 0, 300).forEach(count -> pay(store, count));
+            store.write(payments.begin(coins));
+            Utxo resting = payments.coin();
+            IntStream.of(paymentsOfBlocks).forEach(count -> pay(store, count));
+            return resting;
         }
     }
 
@@ -53,6 +56,7 @@ class IndexMigrationTest {
     @ValueSource(longs = {1, 6})
     @Tag("slow")
     void aKillInOrAfterAnyStepChangesNoAnswerAndTheNextStartGoesOn(long lowest) throws IOException {
+        Utxo resting = writeLargeStore();
         Path data = directory.resolve("data");
         long head = chain.head().height();
         List<Object> expected;
@@ -73,15 +77,15 @@ class IndexMigrationTest {
                             data,
                             (start + Files.size(Crash.log(data))) / 2,
                             directory.resolve("torn" + steps));
-                    assertGoesOn("torn" + steps, head, expected);
+                    assertGoesOn("torn" + steps, head, expected, resting);
                 }
             }
         }
         assertThat(steps).isGreaterThan(2);
-        assertGoesOn("data", head, expected);
+        assertGoesOn("data", head, expected, resting);
     }
 
-    private void assertGoesOn(String name, long head, List<Object> expected) {
+    private void assertGoesOn(String name, long head, List<Object> expected, Utxo resting) {
         try (ChainStore store = open(name)) {
             assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
             Housework.migrate(store);
@@ -96,6 +100,7 @@ class IndexMigrationTest {
 
     @Test
     void theFormatChangesOnlyWhenTheReleaseBeforeCannotFollowTheChain() {
+        writeStore(20, 10);
         try (ChainStore store = open("data")) {
             store.finalizeVersion("1.1.0");
             store.write(List.of(chain.nextUnder(RuleSet.SECOND)));
@@ -110,6 +115,7 @@ class IndexMigrationTest {
 
     @Test
     void aTransactionThatLostAgainstABlockGoesWithThatBlock() {
+        writeStore(20, 10);
         try (ChainStore store = open("data")) {
             Housework.migrate(store);
             Utxo coin = payments.coin();
@@ -128,6 +134,7 @@ class IndexMigrationTest {
     @Test
     @Tag("slow")
     void blocksThatComeDuringTheMigrationAndARebuildKeepTheirCertificates() {
+        writeLargeStore();
         try (ChainStore store = open("data")) {
             Housework.beginMigration(store);
             store.migrateStep();
@@ -144,7 +151,9 @@ class IndexMigrationTest {
     }
 
     @Test
+    @Tag("slow")
     void blocksThatWerePrunedAndFetchedAgainHaveTheirWholeHistory() {
+        writeLargeStore();
         try (ChainStore store = open("data")) {
             Housework.migrate(store);
             List<Object> histories = histories(store);
@@ -168,6 +177,7 @@ class IndexMigrationTest {
     @Test
     @Tag("slow")
     void whatPruningLeavesGrowsWithTheCoinsAndNotWithThePayments() {
+        Utxo resting = writeLargeStore();
         try (ChainStore store = open("data")) {
             Housework.migrate(store);
             IntStream.of(1_000, 1_000, 1_000, 0, 0, 0, 0, 0, 0).forEach(count -> pay(store, count));

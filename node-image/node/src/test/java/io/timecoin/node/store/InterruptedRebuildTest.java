@@ -24,16 +24,21 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InterruptedRebuildTest {
     private static final String REPLAY = "the rebuild from the blocks";
     private static final String LINKING = "the index of finality certificates";
 
     /** The blocks of a rebuild's first batch. */
     private static final int BATCH = 200;
+
+    @TempDir private static Path prepared;
 
     @TempDir private Path directory;
     private final TestChain chain = new TestChain("test", AdmissionRule.FREE);
@@ -42,9 +47,9 @@ class InterruptedRebuildTest {
     private List<Object> answers = List.of();
 
     /** Both batches have certified payments and a new masternode, and the second spends a coin of the first. */
-    @BeforeEach
+    @BeforeAll
     void writeAStoreThatIsDueForARebuild() {
-        try (ChainStore store = ChainStore.open(directory, chain.identity())) {
+        try (ChainStore store = ChainStore.open(prepared, chain.identity())) {
             store.write(payments.begin(30));
             Housework.beginMigration(store);
             Housework.migrate(store);
@@ -60,6 +65,11 @@ class InterruptedRebuildTest {
             answers = LedgerAnswers.of(store, store.height());
             store.write(List.of(new Write.Rebuild(store.height() + 1)));
         }
+    }
+
+    @BeforeEach
+    void copyIt() {
+        Directories.copy(prepared, directory);
     }
 
     private Write.Commit join(Utxo coin, String keyByte) {

@@ -12,23 +12,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class PrunerTest {
+    @TempDir private static Path tenBlocks;
+
     @TempDir private Path directory;
 
     private final TestChain chain = new TestChain();
 
-    @BeforeEach
-    void tenBlocks() {
-        try (ChainStore store = open()) {
+    @BeforeAll
+    static void writeTenBlocks() {
+        TestChain chain = new TestChain();
+        try (ChainStore store = ChainStore.open(tenBlocks, chain.identity())) {
             for (int i = 0; i < 10; i++) {
                 store.write(List.of(chain.next()));
             }
         }
+    }
+
+    @BeforeEach
+    void copyThem() {
+        Directories.copy(tenBlocks, directory);
+        IntStream.range(0, 10).forEach(_ -> chain.next());
     }
 
     private ChainStore open() {

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,35 +49,46 @@ class SigningStateTest {
         IMPORT
     }
 
-    private final Repair repair;
-    private final TestChain chain = new TestChain();
-    private final Transaction locked =
+    private static final Transaction LOCKED =
             new Transaction(
                     1,
                     List.of(new TxInput(new OutPoint(Hash.ZERO, 1), Bytes.EMPTY, 0)),
                     List.of(),
                     0,
                     0);
+
+    /** The store, and a backup and a snapshot of it, which the tests only read. */
+    @TempDir private static Path prepared;
+
+    private final Repair repair;
+    private final TestChain chain = new TestChain();
     @TempDir private Path folder;
 
     SigningStateTest(Repair repair) {
         this.repair = repair;
     }
 
-    @BeforeEach
-    void fill() {
-        try (ChainStore store = open()) {
+    @BeforeAll
+    static void prepare() {
+        TestChain chain = new TestChain();
+        Path data = prepared.resolve("data");
+        try (ChainStore store = ChainStore.open(data, chain.identity())) {
             chain.write(store, 3, RECORD);
-            Backup.create(data(), folder.resolve("backup"), chain.proof(), ProgressListener.NONE);
+            Backup.create(data, prepared.resolve("backup"), chain.proof(), ProgressListener.NONE);
             Snapshot.export(
-                    data(),
-                    folder.resolve("snapshot"),
+                    data,
+                    prepared.resolve("snapshot"),
                     chain.genesis(),
                     OptionalLong.empty(),
                     ProgressListener.NONE);
             chain.write(store, 5, RECORD);
-            store.write(List.of(new Write.Lock(locked, 1)));
+            store.write(List.of(new Write.Lock(LOCKED, 1)));
         }
+    }
+
+    @BeforeEach
+    void copyTheStore() {
+        Directories.copy(prepared.resolve("data"), data());
     }
 
     @Test
@@ -129,7 +141,7 @@ class SigningStateTest {
 
     @Test
     void unreadableLocksAreForgottenOnlyOnRequestAndTheRecordIsKept() {
-        Bytes coin = Bincode.encode(locked.spends().getFirst());
+        Bytes coin = Bincode.encode(LOCKED.spends().getFirst());
         damage(writes -> writes.put(Column.LOCKS, coin, GARBAGE));
 
         assertForgetsOnlyOnRequest();
@@ -148,7 +160,7 @@ class SigningStateTest {
 
         assertKept(true, true);
         try (ChainStore store = open()) {
-            assertThat(store.ledger().pending()).containsExactly(locked);
+            assertThat(store.ledger().pending()).containsExactly(LOCKED);
             assertThat(store.ledger().recovery().isNone()).isTrue();
         }
     }
@@ -202,7 +214,7 @@ class SigningStateTest {
             assertThat(store.load().consensusRecord().filter(RECORD::equals).isPresent())
                     .as("the record is kept")
                     .isEqualTo(record);
-            assertThat(store.ledger().lock(locked.spends().getFirst()).isPresent())
+            assertThat(store.ledger().lock(LOCKED.spends().getFirst()).isPresent())
                     .as("the lock is kept")
                     .isEqualTo(lock);
         }
@@ -213,7 +225,7 @@ class SigningStateTest {
             case RESYNC -> StoreFiles.reset(data(), chain.identity(), forgetVotes);
             case RESTORE ->
                     Backup.restore(
-                            folder.resolve("backup"),
+                            prepared.resolve("backup"),
                             data(),
                             chain.identity(),
                             chain.proof(),
@@ -221,7 +233,7 @@ class SigningStateTest {
                             ProgressListener.NONE);
             case IMPORT ->
                     Snapshot.restore(
-                            folder.resolve("snapshot"),
+                            prepared.resolve("snapshot"),
                             data(),
                             chain.identity(),
                             chain.proof(),

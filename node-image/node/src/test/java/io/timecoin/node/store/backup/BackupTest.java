@@ -12,6 +12,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.Directories;
 import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreIdentity;
 import io.timecoin.node.store.StoreSummary;
@@ -27,12 +28,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupTest {
     private static final ConsensusRecord RECORD = TestChain.record(4);
+
+    @TempDir private static Path prepared;
 
     @TempDir private Path directory;
 
@@ -44,6 +49,21 @@ class BackupTest {
 
     private Path backup() {
         return directory.resolve("backup");
+    }
+
+    @BeforeAll
+    static void prepare() {
+        TestChain chain = new TestChain();
+        Path data = prepared.resolve("data");
+        try (ChainStore store = ChainStore.open(data, chain.identity())) {
+            chain.write(store, 3, RECORD);
+        }
+        Backup.create(data, prepared.resolve("backup"), chain.proof(), ProgressListener.NONE);
+    }
+
+    private void haveThreeBlocksAndTheirBackup() {
+        Directories.copy(prepared, directory);
+        IntStream.range(0, 3).forEach(_ -> chain.next());
     }
 
     private ChainStore openWith(int blocks) {
@@ -75,8 +95,7 @@ class BackupTest {
 
     @Test
     void aRestoredNodeGoesOnFromTheCopyAndKnowsWhatItsKeyHasSigned() {
-        openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         StoredState then =
                 new StoredState(Optional.of(chain.head()), Optional.empty(), Optional.of(RECORD));
         try (ChainStore later = ChainStore.open(data(), chain.identity())) {
@@ -102,8 +121,7 @@ class BackupTest {
 
     @Test
     void anotherMasternodeMayBeginWithTheCopy() {
-        openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         StoreIdentity other =
                 new StoreIdentity(
                         chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
@@ -130,8 +148,7 @@ class BackupTest {
 
     @Test
     void aCopyThatTheMasternodesHaveNotCertifiedIsRefused() {
-        openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         ChainVerifier nobodySigned = chain.proof((_, _, _) -> false, Optional.empty());
 
         assertRefused(
@@ -148,8 +165,7 @@ class BackupTest {
 
     @Test
     void aCopyWithOtherOutputsThanItsHeadIsRefused() {
-        openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         try (Database copy = Database.open(backup().resolve("chain"))) {
             copy.write(
                     writes -> writes.delete(Column.UTXOS, Bincode.encode(anOutput().outpoint())));
@@ -169,8 +185,7 @@ class BackupTest {
 
     @Test
     void aCopyWithoutTheTrustedBlockIsRefused() {
-        openWith(3).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         Hash second = chain.commits().get(2).block().block().hash();
 
         ChainVerifier right = chain.proof(Optional.of(new Checkpoint(2, second)));
@@ -200,8 +215,7 @@ class BackupTest {
 
     @Test
     void aBackupIsNeverOverwritten() {
-        openWith(1).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
@@ -227,8 +241,7 @@ class BackupTest {
 
     @Test
     void aRunningNodesDataAreNotReplaced() {
-        openWith(1).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         try (ChainStore running = ChainStore.open(data(), chain.identity())) {
             assertRefused(
                     StoreException.Reason.IN_USE,
@@ -240,14 +253,13 @@ class BackupTest {
                                     chain.proof(),
                                     false,
                                     ProgressListener.NONE));
-            assertThat(running.verify()).isEqualTo(1);
+            assertThat(running.verify()).isEqualTo(3);
         }
     }
 
     @Test
     void theCopyOfAnotherNetworkIsRefusedAndTheDataStay() {
-        openWith(2).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         StoreIdentity foreign =
                 new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
 
@@ -263,14 +275,13 @@ class BackupTest {
                                 ProgressListener.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
-            assertThat(store.verify()).isEqualTo(2);
+            assertThat(store.verify()).isEqualTo(3);
         }
     }
 
     @Test
     void aDamagedCopyIsRefusedAndTheDataStay() throws IOException {
-        openWith(2).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         for (Path file : files(backup().resolve("chain"), ".sst")) {
             byte[] content = Files.readAllBytes(file);
             content[content.length / 4] ^= 1;
@@ -289,14 +300,13 @@ class BackupTest {
                                 ProgressListener.NONE));
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
-            assertThat(store.verify()).isEqualTo(2);
+            assertThat(store.verify()).isEqualTo(3);
         }
     }
 
     @Test
     void votesThatCannotBeReadAreOnlyForgottenOnRequest() throws IOException {
-        openWith(2).close();
-        Backup.create(data(), backup(), chain.proof(), ProgressListener.NONE);
+        haveThreeBlocksAndTheirBackup();
         Files.delete(data().resolve("chain/CURRENT"));
 
         assertRefused(

@@ -13,6 +13,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.Directories;
 import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.ProgressListener;
 import io.timecoin.node.store.StoreIdentity;
@@ -28,7 +29,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,9 +39,12 @@ class SnapshotTest {
     private static final OptionalLong NEWEST = OptionalLong.empty();
     private static final int CHECKSUM = 32;
 
+    /** A store of {@link #fourBlocks} and its snapshot. */
+    @TempDir private static Path prepared;
+
     @TempDir private Path directory;
 
-    private final TestChain chain = new TestChain();
+    private final TestChain chain = fourBlocks();
 
     private Path data() {
         return directory.resolve("data");
@@ -57,25 +63,48 @@ class SnapshotTest {
                 chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
     }
 
-    /** A store with four blocks, the last of which spends the second block's reward. */
+    /** The last block spends the second block's reward. */
+    private static TestChain fourBlocks() {
+        TestChain chain = new TestChain();
+        IntStream.range(0, 3).forEach(_ -> chain.next());
+        chain.nextSpending(reward(chain, 1));
+        return chain;
+    }
+
+    @BeforeAll
+    static void prepare() {
+        TestChain chain = fourBlocks();
+        Path data = prepared.resolve("data");
+        try (ChainStore store = ChainStore.open(data, chain.identity())) {
+            chain.commits().forEach(commit -> store.write(List.of(commit)));
+        }
+        Snapshot.export(
+                data, prepared.resolve("snapshot"), chain.genesis(), NEWEST, ProgressListener.NONE);
+    }
+
+    private void haveStore() {
+        Directories.copy(prepared.resolve("data"), data());
+    }
+
+    private void haveStoreAndSnapshot() {
+        Directories.copy(prepared, directory);
+    }
+
+    /** Returns a running store whose blocks are still in its log. */
     private ChainStore written() {
         ChainStore store = ChainStore.open(data(), chain.identity());
-        for (int i = 0; i < 4; i++) {
-            Write.Commit next = i < 3 ? chain.next() : chain.nextSpending(reward(1));
-            store.write(List.of(next));
-        }
+        chain.commits().forEach(commit -> store.write(List.of(commit)));
         return store;
     }
 
     private Utxo reward(int height) {
+        return reward(chain, height);
+    }
+
+    private static Utxo reward(TestChain chain, int height) {
         Transaction coinbase =
                 chain.commits().get(height).block().block().transactions().getFirst();
         return Utxo.createdBy(coinbase).getFirst();
-    }
-
-    private Snapshot.Summary export() {
-        written().close();
-        return Snapshot.export(data(), file(), chain.genesis(), NEWEST, ProgressListener.NONE);
     }
 
     private void restore(ChainVerifier verifier) {
@@ -117,7 +146,7 @@ class SnapshotTest {
 
     @Test
     void whatTheSnapshotLeftOutIsThereOnceTheBlocksBelowHaveCome() {
-        export();
+        haveStoreAndSnapshot();
         restore(chain.proof());
         try (ChainStore store = ChainStore.open(elsewhere(), other());
                 ChainStore full = ChainStore.open(data(), chain.identity())) {
@@ -142,7 +171,7 @@ class SnapshotTest {
 
     @Test
     void theOutputsOfAnEarlierHeightComeFromWhatBlocksUndo() {
-        written().close();
+        haveStore();
 
         Snapshot.Summary made =
                 Snapshot.export(
@@ -155,7 +184,7 @@ class SnapshotTest {
 
     @Test
     void aHeightThatIsNotThereIsRefused() {
-        written().close();
+        haveStore();
 
         for (long height : new long[] {4, 1_000}) {
             assertRefused(
@@ -188,7 +217,7 @@ class SnapshotTest {
 
     @Test
     void anyDamageIsFoundAndNothingIsBegun() throws IOException {
-        export();
+        haveStoreAndSnapshot();
         byte[] good = Files.readAllBytes(file());
         for (int at = 0; at < good.length; at += 7) {
             byte[] damaged = good.clone();
@@ -205,7 +234,7 @@ class SnapshotTest {
 
     @Test
     void outputsThatTheMasternodesDidNotCertifyAreRefused() throws IOException {
-        export();
+        haveStoreAndSnapshot();
         byte[] forged = Files.readAllBytes(file());
         byte[] txid = reward(2).outpoint().txid().bytes().toArray();
         int output = lastIndexOf(forged, txid);
@@ -239,7 +268,7 @@ class SnapshotTest {
 
     @Test
     void aSnapshotWithoutAQuorumOfSignaturesIsRefused() {
-        export();
+        haveStoreAndSnapshot();
 
         assertRefused(
                 StoreException.Reason.NOT_TRUSTED,
@@ -249,7 +278,7 @@ class SnapshotTest {
 
     @Test
     void theSnapshotOfAnotherNetworkIsRefused() {
-        export();
+        haveStoreAndSnapshot();
         TestChain another = new TestChain("another");
 
         assertRefused(
@@ -267,7 +296,7 @@ class SnapshotTest {
 
     @Test
     void theTrustedBlockMustBeInTheSnapshot() {
-        export();
+        haveStoreAndSnapshot();
         Hash first = chain.commits().get(1).block().block().hash();
 
         restore(chain.proof(Optional.of(new Checkpoint(1, first))));
@@ -307,7 +336,7 @@ class SnapshotTest {
 
     @Test
     void aSnapshotIsNeverOverwrittenAndAMissingOneIsTold() {
-        export();
+        haveStoreAndSnapshot();
 
         assertRefused(
                 StoreException.Reason.NOT_WRITABLE,
@@ -323,7 +352,7 @@ class SnapshotTest {
 
     @Test
     void dataThatAreThereAreSetAsideAndVotesAreKept() throws IOException {
-        export();
+        haveStoreAndSnapshot();
         try (ChainStore old = ChainStore.open(elsewhere(), other())) {
             old.write(List.of(new Write.SaveRecord(TestChain.record(9).toBytes())));
         }
