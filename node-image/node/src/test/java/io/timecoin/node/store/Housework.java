@@ -33,6 +33,10 @@ public final class Housework {
         finish(store::migrateStep);
     }
 
+    public static boolean isMigrated(ChainStore store) {
+        return store.format() == IndexMigration.FORMAT && !store.isMigrating();
+    }
+
     private static void finish(BooleanSupplier step) {
         boolean more = true;
         while (more) {

@@ -11,6 +11,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Directories;
 import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.LedgerAnswers;
 import io.timecoin.node.store.ProgressListener;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +87,9 @@ class ReleasedNetworkTest {
                     88,
                     "be144439829fd2fa95de0053ed391ec4090e1403049248b28c29683c1e42d98d");
 
+    private static final Set<Release> WITH_ARCHIVE =
+            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0);
+
     private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-04T00:00:00Z");
 
     static Stream<Release> releases() {
@@ -107,10 +112,6 @@ class ReleasedNetworkTest {
                 WITH_LATEST,
                 WITH_KNOWN_PEERS,
                 OF_1_4_0);
-    }
-
-    static Stream<Release> releasesWithArchive() {
-        return Stream.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0);
     }
 
     @TempDir private Path folder;
@@ -142,7 +143,7 @@ class ReleasedNetworkTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void storesAreWholeABackupAndASnapshotReplaceThemAndTheNetworkMakesTheNextBlocks(
+    void storesAreWholeAndMigrateTheirCopiesReplaceThemAndTheNetworkMakesTheNextBlocks(
             Release release) throws Exception {
         unpack(release);
         assertThat(nodes).hasSize(release.masternodes());
@@ -158,6 +159,12 @@ class ReleasedNetworkTest {
         }
         command(nodes.get(0), "restore", "backup");
         command(nodes.get(1), "snapshot", "import", release.snapshot());
+        if (WITH_ARCHIVE.contains(release)) {
+            command(nodes.get(2), "restore", "archive");
+        }
+        for (TestNode node : nodes) {
+            assertMigratesWithEveryAnswer(node);
+        }
 
         for (TestNode node : nodes) {
             node.start();
@@ -167,42 +174,33 @@ class ReleasedNetworkTest {
         for (TestNode node : nodes) {
             node.awaitHeight(head + 2);
         }
+        if (WITH_ARCHIVE.contains(release)) {
+            assertHasItsSeatsAndContinuesTheArchive(nodes.get(2), release);
+        }
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void storesABackupAndASnapshotMigrateWithEveryAnswer(Release release) throws Exception {
-        unpack(release);
-        command(nodes.get(0), "restore", "backup");
-        command(nodes.get(1), "snapshot", "import", release.snapshot());
-
-        for (TestNode node : nodes) {
-            NodeSetup setup = node.setup(Map.of());
-            try (ChainStore store = ChainStore.open(setup.config().dataDir(), setup.identity())) {
-                long head = store.verify() - 1;
-                List<Object> before = LedgerAnswers.of(store, head);
-
-                Housework.migrate(store);
-
-                assertThat(LedgerAnswers.of(store, head)).as(node.name()).isEqualTo(before);
-                assertThat(store.verify()).isEqualTo(head + 1);
+    /** Migrates a copy, so that the node starts in the format of its release. */
+    private void assertMigratesWithEveryAnswer(TestNode node) throws Exception {
+        NodeSetup setup = node.setup(Map.of());
+        Path copy =
+                Directories.copy(
+                        setup.config().dataDir(), folder.resolve("migrated").resolve(node.name()));
+        try (ChainStore store = ChainStore.open(copy, setup.identity())) {
+            long head = store.verify() - 1;
+            List<Object> before = LedgerAnswers.of(store, head);
+            if (Housework.isMigrated(store)) {
+                return;
             }
+
+            Housework.migrate(store);
+
+            assertThat(LedgerAnswers.of(store, head)).as(node.name()).isEqualTo(before);
+            assertThat(store.verify()).isEqualTo(head + 1);
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("releasesWithArchive")
-    void anArchiveRestoresANodeWithItsSeatsAndIsContinued(Release release) throws Exception {
-        unpack(release);
-        TestNode restored = nodes.getFirst();
-        command(restored, "restore", "archive");
-
-        for (TestNode node : nodes) {
-            node.start();
-        }
-        TestNode.connect(nodes);
-        restored.awaitHeight(release.height() + 1);
-
+    private void assertHasItsSeatsAndContinuesTheArchive(TestNode restored, Release release)
+            throws Exception {
         NodeStatus status = StatusCodec.parse(restored.status().toString());
         assertThat(status.rules().inForce()).isGreaterThanOrEqualTo(3);
         assertThat(status.seats().voters())

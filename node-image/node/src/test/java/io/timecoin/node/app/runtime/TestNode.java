@@ -30,11 +30,12 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -321,12 +322,12 @@ public final class TestNode {
     /** The response body of a GET request to the RPC port. */
     public String get(String path) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + rpcPort() + path);
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> response =
-                    client.send(
-                            HttpRequest.newBuilder(uri).build(),
-                            HttpResponse.BodyHandlers.ofString());
-            return response.body();
+        // Polls would start an HttpClient and its threads twenty times a second.
+        HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        request.setRequestProperty("Connection", "close");
+        boolean isError = request.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
+        try (InputStream body = isError ? request.getErrorStream() : request.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
