@@ -117,6 +117,10 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <!-- Otherwise JUnit loads every test class, and the fuzzer instruments them all. -->
+              <includes>
+                <include>**/*FuzzTest.java</include>
+              </includes>
               <groups>fuzz</groups>
             </configuration>
           </execution>
