@@ -16,9 +16,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The core is deterministic: the same events give the same effects on every machine (node-image/FAULTS.md). */
+@Tag("slow")
 class CorePurityTest {
     private static final JavaClasses CORE =
             new ClassFileImporter()

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -52,6 +54,9 @@ class LinksTest {
 
     private static final Pattern WORD = Pattern.compile("\\w+");
 
+    /** Hundreds of links and citations name the same few pages. */
+    private final Map<Path, List<String>> headingsOfPages = new HashMap<>();
+
     @Test
     void everyLinkOfAPageLeadsSomewhere() throws IOException {
         List<String> broken = new ArrayList<>();
@@ -79,7 +84,7 @@ class LinksTest {
         }
     }
 
-    private static boolean leadsSomewhere(Path page, String target) throws IOException {
+    private boolean leadsSomewhere(Path page, String target) throws IOException {
         String[] parts = target.split("#", 2);
         Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
         return Files.exists(file)
@@ -94,6 +99,9 @@ class LinksTest {
         List<String> broken = new ArrayList<>();
         for (Path source : files(".java", ".yaml", ".sh", ".properties", ".xml")) {
             for (Matcher comment = COMMENT.matcher(Files.readString(source)); comment.find(); ) {
+                if (!comment.group().contains(".md")) {
+                    continue;
+                }
                 String text = NEXT_LINE.matcher(comment.group()).replaceAll(" ");
                 for (Matcher citation = CITATION.matcher(text); citation.find(); ) {
                     if (!isThere(citation.group(1), citation.group(2))) {
@@ -152,7 +160,7 @@ class LinksTest {
         return WORD.matcher(text).results().map(MatchResult::group).toList();
     }
 
-    private static boolean isThere(String page, @Nullable String section) throws IOException {
+    private boolean isThere(String page, @Nullable String section) throws IOException {
         Path file =
                 Stream.of(PROJECT.resolve("docs").resolve(page), PROJECT.resolve(page))
                         .filter(Files::exists)
@@ -162,8 +170,14 @@ class LinksTest {
                 && (section == null || headings(file).stream().anyMatch(section::startsWith));
     }
 
-    private static List<String> headings(Path page) throws IOException {
-        return HEADING.matcher(Files.readString(page)).results().map(m -> m.group(1)).toList();
+    private List<String> headings(Path page) throws IOException {
+        List<String> headings = headingsOfPages.get(page);
+        if (headings == null) {
+            headings =
+                    HEADING.matcher(Files.readString(page)).results().map(m -> m.group(1)).toList();
+            headingsOfPages.put(page, headings);
+        }
+        return headings;
     }
 
     /** The anchor that Markdown renderers generate for a heading. */

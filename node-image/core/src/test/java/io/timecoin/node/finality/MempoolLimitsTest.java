@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests each mempool limit just below and just above its value, at one of four masternodes. */
@@ -85,6 +86,7 @@ class MempoolLimitsTest {
 
     /** The store lists transactions by txid, not parents first, and at most 2,000 fit among the orphans. */
     @Test
+    @Tag("slow")
     void aRestartRestoresALongChainWithoutWritingItAgain() {
         world.activate(RuleSet.THIRD);
         List<Transaction> chain = chain(8_000);
@@ -98,6 +100,7 @@ class MempoolLimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongChainThatArrivesBackwardsBecomesFinalWithItsFirstPayment() {
         List<Transaction> chain = chain(8_000);
 
@@ -206,6 +209,7 @@ class MempoolLimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void finalOrphansTakeTwoBlocksAtMost() {
         List<Transaction> sweeps = Stream.generate(() -> world.sweep(6_500)).limit(9).toList();
         world.loseCoin();

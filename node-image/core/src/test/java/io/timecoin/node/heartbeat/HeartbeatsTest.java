@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -249,7 +250,7 @@ class HeartbeatsTest {
             now = now.plus(INTERVAL);
             List<Runnable> inFlight = new ArrayList<>();
             for (int i = 0; i < size; i++) {
-                int author = i;
+                PublicKey author = key(i);
                 Optional<Heartbeat.Signed> heartbeat = nodes.get(i).tick(now);
                 boolean mute = i == silent && round >= silentFrom;
                 for (int to = 0; to < size && !mute; to++) {
@@ -257,7 +258,7 @@ class HeartbeatsTest {
                     if (to != i && random.nextInt(20) > 0) {
                         inFlight.add(() ->
                                 nodes.get(receiver)
-                                        .received(key(author), heartbeat.orElseThrow(), now)
+                                        .received(author, heartbeat.orElseThrow(), now)
                                         .ifPresent(attestation ->
                                                 spread(nodes, receiver, attestation, inFlight)));
                     }
@@ -275,17 +276,28 @@ class HeartbeatsTest {
             int from,
             Attestation.Signed attestation,
             List<Runnable> inFlight) {
+        PublicKey sender = key(from);
         for (int to = 0; to < nodes.size(); to++) {
             int receiver = to;
             if (to != from) {
-                inFlight.add(() -> nodes.get(receiver).received(key(from), attestation, now));
+                inFlight.add(() -> nodes.get(receiver).received(sender, attestation, now));
             }
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 100", "4, 100", "7, 100", "25, 20"})
+    @CsvSource({"3, 100", "4, 100", "7, 100"})
     void allAreActiveAndUpAsTheirTierAsks(int size, int intervals) {
+        assertAllActiveAndUp(size, intervals);
+    }
+
+    @Test
+    @Tag("slow")
+    void allAreActiveAndUpAlsoIfOnlySomeAreWitnesses() {
+        assertAllActiveAndUp(25, 20);
+    }
+
+    private void assertAllActiveAndUp(int size, int intervals) {
         List<Heartbeats> nodes = run(size, intervals, -1, 0, size);
 
         assertThat(nodes)

@@ -87,6 +87,7 @@ class LargeTransfersTest extends ServedNode {
     }
 
     @Test
+    @Tag("slow")
     void batchOfFullBlocksIsAnsweredAsFarAsItFits() throws Exception {
         node.fillBlock(Collections.nCopies(IN_A_FULL_BLOCK, SMALL));
         String block = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"getrawblock\",\"params\":[0]},";

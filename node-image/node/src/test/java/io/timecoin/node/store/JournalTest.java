@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -39,7 +41,10 @@ class JournalTest {
     private final TestChain chain = new TestChain();
     private final TestPayments payments = new TestPayments(chain, 1);
     private final MemoryFinalityStore model = new MemoryFinalityStore();
-    private final List<Transaction> seen = new ArrayList<>();
+
+    /** In the order of their latest certificates, because the store caches only one page of those. */
+    private final SequencedSet<Transaction> seen = new LinkedHashSet<>();
+
     private final List<Transaction> undecided = new ArrayList<>();
 
     private ChainStore open(String name) {
@@ -148,6 +153,7 @@ class JournalTest {
     }
 
     private List<Write> certify(List<Transaction> transactions) {
+        transactions.forEach(seen::addLast);
         List<FinalityCertificate> certificates =
                 transactions.isEmpty() ? List.of() : payments.certify(transactions, 4, 5);
         certificates.forEach(
@@ -198,6 +204,7 @@ class JournalTest {
     }
 
     @Test
+    @Tag("slow")
     void aCrashInAWriteLosesThatWriteAsAWholeAndNoneBefore() throws IOException {
         Path data = directory.resolve("data");
         try (ChainStore store = journaled(400)) {

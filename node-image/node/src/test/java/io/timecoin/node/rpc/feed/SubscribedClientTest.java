@@ -79,6 +79,7 @@ class SubscribedClientTest {
     }
 
     @Test
+    @Tag("slow")
     void noNoticeOfAFullBlockIsLostBeforeTheClientCanRead() throws Exception {
         subscribe("\"utxos\"");
         IntStream.range(0, OUTPUTS_OF_A_FULL_BLOCK).forEach(this::publishOutput);

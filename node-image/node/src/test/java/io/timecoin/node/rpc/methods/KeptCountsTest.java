@@ -94,7 +94,7 @@ class KeptCountsTest {
         assertThat(ask("large")).isZero();
 
         for (int i = 1; i < KeptCounts.MAX_OWNERS; i++) {
-            ask("large " + i);
+            ask("medium " + i);
         }
 
         assertThat(ask("large")).isZero();
