@@ -64,7 +64,7 @@ class FailureTest {
 
     @Test
     void unpullableImageRollsBackAtTheDeadline() {
-        Scenario scenario = Scenario.running(FOUR);
+        Scenario scenario = Scenario.running(FOUR).everySecond();
         scenario.network.loseImage(
                 Revision.of(Networks.withImage(scenario.spec(), "time-node:1.0.1")));
 

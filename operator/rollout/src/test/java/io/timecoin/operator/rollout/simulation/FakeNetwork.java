@@ -303,10 +303,10 @@ public final class FakeNetwork {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
             now = now.plusMillis(100);
-            nodes.values().forEach(this::crash);
-            nodes.values().stream()
-                    .filter(node -> node.isSynced(now))
-                    .forEach(node -> node.height = height);
+            for (FakeNode node : nodes.values()) {
+                crash(node);
+                node.height = node.isSynced(now) ? height : node.height;
+            }
             decideBlocks();
             letOneGo();
             withoutQuorum += voters().isEmpty() ? 1 : 0;
@@ -375,7 +375,7 @@ public final class FakeNetwork {
 
     private void decideBlocks() {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
-            Instant slot = genesis.plus(interval.multipliedBy(height + 1));
+            Instant slot = genesis.plusMillis(interval.toMillis() * (height + 1));
             if (now.plus(clockError).isBefore(slot.plus(COMMIT))) {
                 return;
             }
@@ -423,10 +423,8 @@ public final class FakeNetwork {
     }
 
     private List<FakeNode> voters() {
-        List<FakeNode> synced =
-                nodes.values().stream()
-                        .filter(node -> isMember(node.name) && node.isSynced(now))
-                        .toList();
+        List<FakeNode> synced = new ArrayList<>(nodes.values());
+        synced.removeIf(node -> !node.isSynced(now) || !isMember(node.name));
         return synced.size() >= quorum().votes() ? synced : List.of();
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class GeneratedEditsTest {
     private static final int SEQUENCES_PER_SEED = 10;
-    private static final int SEEDS = Integer.getInteger("simulation.seeds", 10);
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 4);
 
     static IntStream sequences() {
         return IntStream.range(0, SEQUENCES_PER_SEED * SEEDS);

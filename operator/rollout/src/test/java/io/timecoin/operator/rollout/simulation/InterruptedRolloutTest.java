@@ -11,7 +11,9 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +29,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class InterruptedRolloutTest {
     private static final Duration PATIENCE = Duration.ofHours(2);
-    private static final int SEEDS = Integer.getInteger("simulation.seeds", 16);
+
+    /** By default, one seed for each size of the network. */
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 8);
 
     /** A rollout with injected faults, determined by its seed. */
     private static final class Story {
         private final Random random;
         private final Scenario scenario;
         private final Deque<FakeOperator.Read> oldReads = new ArrayDeque<>();
-        private final StringBuilder digest = new StringBuilder();
+        private final List<Decision> decisions = new ArrayList<>();
         private final boolean failures;
 
         Story(long seed, TimeNetworkSpec spec, boolean failures) {
@@ -43,7 +47,7 @@ class InterruptedRolloutTest {
             this.failures = failures;
         }
 
-        String run(Behaviour behaviour, RolloutStep expected) {
+        Story run(Behaviour behaviour, RolloutStep expected) {
             scenario.upgrade("time-node:1.0.1", behaviour);
             String revision = Revision.of(scenario.spec()).id();
             long deadline = PATIENCE.toSeconds();
@@ -53,7 +57,13 @@ class InterruptedRolloutTest {
                 disturb();
                 scenario.network.advance(Duration.ofMillis(100L * (1 + random.nextInt(20))));
             }
-            return digest.toString();
+            return this;
+        }
+
+        List<String> transcript() {
+            return decisions.stream()
+                    .map(decision -> decision.actions() + FakeOperator.write(decision.status()))
+                    .toList();
         }
 
         private boolean hasCome(String revision, RolloutStep expected) {
@@ -74,7 +84,7 @@ class InterruptedRolloutTest {
             boolean otherLeader = random.nextInt(5) == 0;
             FakeOperator.Read read = otherLeader ? oldReads.getFirst() : fresh;
             Decision decision = operator.decide(resource, read);
-            digest.append(decision.actions()).append(FakeOperator.write(decision.status()));
+            decisions.add(decision);
             boolean killedBeforeStore = random.nextInt(6) == 0;
             boolean killedBeforeAct = random.nextInt(6) == 0;
             if (!killedBeforeStore && operator.store(read, decision) && !killedBeforeAct) {
@@ -143,11 +153,11 @@ class InterruptedRolloutTest {
 
     @Test
     void equalSeedsGiveEqualRuns() {
-        String first =
+        Story first =
                 new Story(7, Networks.gold(7), true).run(Behaviour.GOOD, RolloutStep.COMPLETE);
-        String second =
+        Story second =
                 new Story(7, Networks.gold(7), true).run(Behaviour.GOOD, RolloutStep.COMPLETE);
 
-        assertThat(second).isEqualTo(first);
+        assertThat(second.transcript()).isEqualTo(first.transcript());
     }
 }

@@ -73,7 +73,7 @@ class RpcPoolTest {
     })
     void halfOfTheRpcNodesKeepServingThroughAGoodOrBadRollout(
             int nodes, Behaviour image, RolloutStep end, long serving) {
-        Scenario scenario = Scenario.running(withRpcPool("Closed", nodes));
+        Scenario scenario = Scenario.running(withRpcPool("Closed", nodes)).everySecond();
         scenario.upgrade("time-node:1.0.1", image).tick();
 
         scenario.runUntil(
@@ -112,7 +112,7 @@ class RpcPoolTest {
 
     @Test
     void anRpcNodeThatNeverReturnsDelaysTheOthersForHalfOfTheDeadline() {
-        Scenario scenario = upgradingWithABrokenHost();
+        Scenario scenario = upgradingWithABrokenHost().everySecond();
 
         Duration delay =
                 scenario.runUntil(

@@ -23,16 +23,26 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Drives a fake network and its operator in one-second steps. */
+/** Drives a fake network and its operator in one-second steps, which grow during a long wait without events. */
 public final class Scenario {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** After this many seconds without an event, a run is waiting for a deadline, and each reconcile repeats the last. */
+    private static final long QUIET_SECONDS = 30;
+
+    /** A step then takes this fraction of the wait so far, which bounds how late the end of the wait is seen. */
+    private static final long STEPS_PER_WAIT = 10;
+
+    /** Leaves several reconciles in each minute, the shortest period that tests configure for a long wait. */
+    private static final long MAX_STEP_SECONDS = 15;
 
     public final FakeNetwork network;
     public final FakeOperator operator;
     final FakeRevisions revisions;
     private TimeNetworkSpec spec;
     private boolean reportsEquivalence;
+    private long maxStepSeconds = MAX_STEP_SECONDS;
     private Map<String, String> annotations = Map.of();
 
     private Scenario(TimeNetworkSpec spec) {
@@ -82,6 +92,12 @@ public final class Scenario {
     Scenario comparingTemplates() {
         reportsEquivalence = true;
         revisions.report();
+        return this;
+    }
+
+    /** Keeps the steps short during a wait, for a test that asserts something at each step, or that a wait does not end early. */
+    Scenario everySecond() {
+        maxStepSeconds = 1;
         return this;
     }
 
@@ -172,20 +188,39 @@ public final class Scenario {
 
     public Scenario run(Duration time) {
         Instant end = network.now().plus(time);
+        long quiet = 0;
         while (network.now().isBefore(end)) {
-            tick();
+            quiet = step(quiet, end);
         }
         return this;
+    }
+
+    /**
+     * Reconciles once, then advances. The last second before {@code end} always has its reconcile.
+     *
+     * @param quiet the seconds since the last event
+     * @return the same after this step
+     */
+    private long step(long quiet, Instant end) {
+        long waited = reconcile().events().isEmpty() ? quiet : 0;
+        long wanted =
+                waited < QUIET_SECONDS ? 1 : Math.min(waited / STEPS_PER_WAIT, maxStepSeconds);
+        long left = Duration.between(network.now(), end).toSeconds();
+        long seconds = Math.max(1, Math.min(wanted, left - 1));
+        network.advance(Duration.ofSeconds(seconds));
+        return waited + seconds;
     }
 
     /** Runs until the status satisfies the condition, and returns the elapsed time. */
     public Duration runUntil(Duration atMost, Predicate<TimeNetworkStatus> condition) {
         Instant start = network.now();
+        Instant end = start.plus(atMost);
+        long quiet = 0;
         while (!condition.test(status())) {
-            if (network.now().isAfter(start.plus(atMost))) {
+            if (network.now().isAfter(end)) {
                 throw new AssertionError("not within " + atMost + ": " + status());
             }
-            tick();
+            quiet = step(quiet, end);
         }
         return Duration.between(start, network.now());
     }

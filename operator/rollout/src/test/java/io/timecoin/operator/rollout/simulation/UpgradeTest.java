@@ -397,7 +397,7 @@ class UpgradeTest {
                 scenario.upgrade("time-node:1.0.1", Behaviour.GOOD)
                         .runUntil(RolloutStep.FINAL_GATE);
 
-        Duration finalGate = scenario.runUntil(RolloutStep.COMPLETE);
+        Duration finalGate = scenario.everySecond().runUntil(RolloutStep.COMPLETE);
 
         assertThat(lastWave).isLessThan(Duration.ofMinutes(3));
         assertThat(finalGate).isGreaterThan(Duration.ofMinutes(2));

@@ -41,7 +41,7 @@ class WindowTest {
                                 .held())
                 .containsExactly("the waves wait for " + opens);
 
-        scenario.runUntil(RolloutStep.COMPLETE);
+        scenario.run(Duration.ofMinutes(4)).everySecond().runUntil(RolloutStep.COMPLETE);
 
         assertThat(scenario.rollout().startedAt()).isAfterOrEqualTo("2026-11-01T00:10:00Z");
     }
