@@ -15,6 +15,7 @@ import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,6 +53,10 @@ public final class VoterCosts implements NetworkObserver {
     private record Counter(Activity activity, Unit unit) {}
 
     private final MessageCodec codec = new MessageCodec();
+
+    /** A broadcast is encoded once for all its receivers. */
+    private final IdentityHashMap<Message, Integer> sizes = new IdentityHashMap<>();
+
     private final Map<Counter, Long> totals = new HashMap<>();
     private final Set<VirtualNode> stopping = new HashSet<>();
     private final VirtualNetwork network;
@@ -101,6 +106,7 @@ public final class VoterCosts implements NetworkObserver {
         current = Optional.of(activity);
         beginning.run();
         network.run(MINUTE);
+        sizes.clear();
         current = Optional.empty();
         int peers = network.nodes().size() - 1;
         if (!stopping.isEmpty()
@@ -151,7 +157,7 @@ public final class VoterCosts implements NetworkObserver {
                 && event
                         instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))) {
             add(Unit.MESSAGES, 1);
-            add(Unit.BYTES, codec.encode(message, Encoding.CBOR).length);
+            add(Unit.BYTES, sizes.computeIfAbsent(message, _ -> codec.encode(message, Encoding.CBOR).length));
         }
     }
 

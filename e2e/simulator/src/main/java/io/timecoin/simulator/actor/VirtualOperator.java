@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.operator.rollout.Decision;
@@ -44,6 +45,9 @@ public final class VirtualOperator {
     /** The delay of an immediate requeue. */
     private static final Duration RECONCILE = Duration.ofMillis(100);
 
+    /** The poll interval of an operator that {@link #pollsRarely}, and half of the time around a slot in which it does not. */
+    private static final Duration RARE_POLL = Duration.ofSeconds(15);
+
     private final VirtualNetwork network;
     private final Map<String, VirtualPod> pods = new LinkedHashMap<>();
     private final Map<String, VirtualImage> images = new HashMap<>();
@@ -53,6 +57,7 @@ public final class VirtualOperator {
     private final Set<Action> submitted = new HashSet<>();
     private Optional<SimulatedRegistrar> registrar = Optional.empty();
     private boolean isStopped;
+    private boolean pollsRarely;
     private TimeNetworkStatus status = TimeNetworkStatus.builder().build();
 
     /** Creates the operator of a network whose nodes have not started. */
@@ -81,6 +86,12 @@ public final class VirtualOperator {
     /** Edits {@code spec.rollout}; it takes effect with the next image. */
     public VirtualOperator configure(Consumer<ObjectNode> rollout) {
         rollout.accept(spec.withObject("/rollout"));
+        return this;
+    }
+
+    /** Polls rarely while no wave runs and no slot is near. Those polls are most of the cost of a run with slow blocks. */
+    public VirtualOperator pollsRarely() {
+        pollsRarely = true;
         return this;
     }
 
@@ -160,8 +171,23 @@ public final class VirtualOperator {
         status = decision.status();
         events.addAll(decision.events());
         decision.actions().forEach(this::act);
-        Duration again = decision.recheckAfter();
+        Duration again = pollsRarely && isBetweenBlocks() ? RARE_POLL : decision.recheckAfter();
         network.after(again.isZero() ? RECONCILE : again, this::reconcile);
+    }
+
+    /** Whether nothing is left to do until the next block, and both that and the last are far away. */
+    private boolean isBetweenBlocks() {
+        RolloutStatus last = status.rollout();
+        boolean hasWaves =
+                last == null
+                        || (last.step() != RolloutStep.FINAL_GATE && last.completedAt() == null);
+        long due = Math.max(0, network.due());
+        return !hasWaves && isFar(due) && isFar(due + 1);
+    }
+
+    private boolean isFar(long height) {
+        Duration distance = Duration.between(network.now(), network.genesis().slotTime(height));
+        return distance.abs().compareTo(RARE_POLL.multipliedBy(2)) > 0;
     }
 
     private RegistrationState registrations() {

@@ -96,7 +96,7 @@ public final class LinkConditions {
         boolean areStrangers =
                 !one.equals(other) && strangers.contains(one) && strangers.contains(other);
         return areStrangers
-                || islands.stream()
-                        .anyMatch(island -> island.contains(one) != island.contains(other));
+                || (!islands.isEmpty() && islands.stream()
+                        .anyMatch(island -> island.contains(one) != island.contains(other)));
     }
 }

@@ -55,7 +55,11 @@ public final class VirtualCpu {
 
     /** Counts the work of a step with these effects. */
     void onStep(List<NodeEffect> effects) {
-        used = effects.stream().map(VirtualCpu::cost).reduce(used.plus(MESSAGE), Duration::plus);
+        long nanos = MESSAGE.toNanos();
+        for (NodeEffect effect : effects) {
+            nanos += nanosOf(effect);
+        }
+        used = used.plusNanos(nanos);
     }
 
     /** Returns the work that was counted since the last call. */
@@ -82,16 +86,17 @@ public final class VirtualCpu {
                 Math.round((double) ENCODED_CHANGE.toNanos() * changes / Math.min(1, speed)));
     }
 
-    private static Duration cost(NodeEffect effect) {
+    /** Counts in nanoseconds, because multiplying a {@link Duration} takes a {@code BigDecimal}. */
+    private static long nanosOf(NodeEffect effect) {
         return switch (effect) {
-            case NodeAction.Send send -> MESSAGE.multipliedBy(send.to().size());
-            case NodeAction.Dial _ -> MESSAGE;
-            case NodeReport.Peers(PeerReport.HandshakeBegun _) -> HANDSHAKE;
-            case Write.Lock _, Write.SaveReported _ -> STORED_PAYMENT;
+            case NodeAction.Send send -> MESSAGE.toNanos() * send.to().size();
+            case NodeAction.Dial _ -> MESSAGE.toNanos();
+            case NodeReport.Peers(PeerReport.HandshakeBegun _) -> HANDSHAKE.toNanos();
+            case Write.Lock _, Write.SaveReported _ -> STORED_PAYMENT.toNanos();
             case Write.Commit commit ->
-                    STORED_PAYMENT.multipliedBy(commit.block().block().transactions().size());
+                    STORED_PAYMENT.toNanos() * commit.block().block().transactions().size();
             case Write _, NodeAction _, NodeEffect.Arm _, NodeEffect.Restart _, NodeEffect.Stop _ ->
-                    Duration.ZERO;
+                    0;
         };
     }
 }

@@ -345,11 +345,17 @@ public final class VirtualNetwork {
 
     /** Whether every running node has committed the height. */
     public boolean reached(long height) {
-        return up().stream().allMatch(node -> node.height() >= height);
+        // A loop, because conditions ask after every action.
+        for (VirtualNode node : nodes) {
+            if (node.isUp() && node.height() < height) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The height whose slot opened last. */
     public long due() {
-        return Duration.between(genesis.slotTime(0), now()).dividedBy(blockInterval());
+        return Duration.between(genesis.slotTime(0), now()).toNanos() / blockInterval().toNanos();
     }
 }

@@ -12,6 +12,7 @@ import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Lists ways to halt a network. Whenever blocks or payments have stopped, a status condition must report it. */
 enum HaltScenario {
@@ -30,13 +31,13 @@ enum HaltScenario {
                 .isReported(
                         simulation,
                         RolloutCoreScenarios.anyOf(
-                                RolloutCoreScenarios.INTERVALS, simulation.random()));
+                                RolloutCoreScenarios.INTERVALS, simulation.random()), VirtualOperator::new);
     }
 
     /** Stops a healthy network of four, and compares its conditions with what the nodes have stored. */
-    void isReported(Simulation simulation, Duration interval) {
+    void isReported(Simulation simulation, Duration interval, Function<VirtualNetwork, VirtualOperator> operators) {
         VirtualNetwork network = simulation.network(4, interval, Spender.allocations());
-        VirtualOperator operator = new VirtualOperator(network);
+        VirtualOperator operator = operators.apply(network);
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
         simulation.require(
                 operator.isTrue(ConditionType.BLOCKS_ADVANCING)

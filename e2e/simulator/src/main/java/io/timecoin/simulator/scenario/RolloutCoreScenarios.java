@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 
 /** Defines scenarios in which the real rollout core upgrades real nodes, with the default gates and deadlines. */
 final class RolloutCoreScenarios {
@@ -52,13 +53,13 @@ final class RolloutCoreScenarios {
 
     /** An image that signs blocks and approves no payments is rolled back from its first wave, on an idle chain. */
     static void imageWithoutApprovals(Simulation simulation) {
-        imageWithoutApprovals(simulation, anyOf(INTERVALS, simulation.random()));
+        imageWithoutApprovals(simulation, anyOf(INTERVALS, simulation.random()), VirtualOperator::new);
     }
 
-    static void imageWithoutApprovals(Simulation simulation, Duration interval) {
+    static void imageWithoutApprovals(Simulation simulation, Duration interval, Function<VirtualNetwork, VirtualOperator> operators) {
         VirtualNetwork network = simulation.network(4, interval, List.of());
         VirtualOperator operator =
-                new VirtualOperator(network)
+                operators.apply(network)
                         .configure(rollout -> rollout.put("progressDeadline", "1m"));
         complete(simulation, network, operator, CURRENT);
         operator.apply(VirtualImage.faulty("1.1.1", SoftwareFault.NO_APPROVALS));

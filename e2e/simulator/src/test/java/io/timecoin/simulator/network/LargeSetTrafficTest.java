@@ -14,12 +14,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
-/** The messages that a large set exchanges between blocks. Each one wakes a node. */
+/**
+ * The messages that a large set exchanges between blocks. Each one wakes a node. Connecting the set costs more than a test, so the
+ * tests share one network, and each also passes alone.
+ */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LargeSetTrafficTest {
     private static final int VOTERS = 30;
     private static final int LINKS = VOTERS * (VOTERS - 1);
@@ -31,13 +41,19 @@ class LargeSetTrafficTest {
             new Simulation(1, List.of()).network(VOTERS, Duration.ofMinutes(10), List.of());
     private final List<Sent> sent = new ArrayList<>();
 
-    @BeforeEach
+    @BeforeAll
     void startOneAfterAnother() {
         for (VirtualNode node : network.nodes()) {
             network.start(node);
             network.run(Duration.ofMillis(700));
         }
+    }
+
+    @BeforeEach
+    void settleAndRecord() {
+        network.conditions().stopDropping();
         network.run(MINUTE);
+        sent.clear();
         network.conditions()
                 .drop((from, _, message) -> {
                     sent.add(new Sent(from, network.now(), message));
@@ -46,6 +62,7 @@ class LargeSetTrafficTest {
     }
 
     @Test
+    @Order(1)
     void aWitnessSendsItsAttestationsTwiceAMinute() {
         network.run(MINUTE);
 
@@ -63,6 +80,7 @@ class LargeSetTrafficTest {
     }
 
     @Test
+    @Order(2)
     void allStayActiveWhileTwoWitnessesAreSilent() {
         List<VirtualNode> silent = network.nodes().subList(1, 3);
         network.conditions()
@@ -78,6 +96,7 @@ class LargeSetTrafficTest {
     }
 
     @Test
+    @Order(3)
     void aVoterThatReturnsIsActiveWithoutWaitingForABatch() {
         network.node(1).crash();
         network.run(MINUTE.multipliedBy(4));
@@ -94,6 +113,7 @@ class LargeSetTrafficTest {
     }
 
     @Test
+    @Order(4)
     void aWaveOfRestartsCostsEachLinkAFewMessages() {
         List<VirtualNode> wave = network.nodes().subList(0, 9);
         for (VirtualNode node : wave) {
@@ -112,7 +132,9 @@ class LargeSetTrafficTest {
         assertThat(sent(PassOn.class).count()).as("relay subscriptions").isBetween(1L, 5L * LINKS);
     }
 
+    /** Runs last, because it leaves a voter down and the links slow. */
     @Test
+    @Order(5)
     void relayedMessagesDoNotCircleAmongSlowVoters() {
         List<VirtualNode> reachable = network.nodes().subList(0, 10);
         VirtualNode author = reachable.getFirst();

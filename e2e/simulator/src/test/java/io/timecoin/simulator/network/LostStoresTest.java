@@ -11,6 +11,8 @@ import io.timecoin.simulator.scenario.MembershipScenarios;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,7 +53,7 @@ class LostStoresTest {
             simulation.within(
                     network,
                     APPROVING,
-                    () -> payments(node).approves(),
+                    approves(node),
                     node + " approves payments again");
         }
 
@@ -75,7 +77,7 @@ class LostStoresTest {
         node.crash();
         simulation.resetBlocks(node);
         network.start(node);
-        network.await(APPROVING, () -> payments(node).approves(), "it approves payments again");
+        network.await(APPROVING, approves(node), "it approves payments again");
         assertThat(node.disk().load().finality().adoptedBeforeRepair()).isEqualTo(1);
 
         MembershipScenarios.join(simulation, network, registrar, "second guest");
@@ -85,6 +87,7 @@ class LostStoresTest {
 
     /** A leader includes a certificate only after a second, in which a chain that catches up decides dozens of blocks. */
     @Test
+    @Tag("slow")
     void theAbstentionOutlastsTheFirstSecondsOfACatchUp() {
         network.startAll();
         network.run(Duration.ofSeconds(6));
@@ -98,7 +101,7 @@ class LostStoresTest {
                 simulation.within(
                         network,
                         APPROVING,
-                        () -> payments(node).approves(),
+                        approves(node),
                         "it approves payments again");
 
         assertThat(abstained).isGreaterThan(Duration.ofSeconds(3));
@@ -122,7 +125,7 @@ class LostStoresTest {
         simulation.within(
                 network,
                 APPROVING,
-                () -> payments(node).approves(),
+                approves(node),
                 node + " approves payments again");
 
         assertThat(node.height()).isGreaterThan(lostAt + 18);
@@ -149,7 +152,7 @@ class LostStoresTest {
         simulation.within(
                 network,
                 APPROVING,
-                () -> payments(node).approves(),
+                approves(node),
                 node + " approves payments again");
         assertThat(node.height()).isGreaterThan(lostAt + 18);
     }
@@ -169,9 +172,26 @@ class LostStoresTest {
             simulation.within(
                     network,
                     Duration.ofSeconds(4),
-                    () -> payments(node).approves(),
+                    approves(node),
                     node + " approves payments at once");
         }
+    }
+
+    /** Whether the node approves. Only its own steps change that, so its status is not built again after those of its peers. */
+    private static BooleanSupplier approves(VirtualNode node) {
+        return new BooleanSupplier() {
+            private Duration work = node.cpu().used();
+            private boolean approves = payments(node).approves();
+
+            @Override
+            public boolean getAsBoolean() {
+                if (!work.equals(node.cpu().used())) {
+                    work = node.cpu().used();
+                    approves = payments(node).approves();
+                }
+                return approves;
+            }
+        };
     }
 
     private static Payments payments(VirtualNode node) {

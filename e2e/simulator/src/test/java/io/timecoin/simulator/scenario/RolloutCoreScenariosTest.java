@@ -47,7 +47,7 @@ class RolloutCoreScenariosTest {
 
         Cluster(int size, Duration interval) {
             network = simulation.network(size, interval, Spender.allocations());
-            operator = new VirtualOperator(network);
+            operator = operatorOf(network);
         }
 
         Cluster running(VirtualImage image) {
@@ -125,7 +125,7 @@ class RolloutCoreScenariosTest {
         VirtualNetwork network = simulation.network(4, TWO_SECONDS, List.of());
         network.time().setBack(Duration.ofMinutes(12));
 
-        RolloutCoreScenarios.complete(simulation, network, new VirtualOperator(network), CURRENT);
+        RolloutCoreScenarios.complete(simulation, network, operatorOf(network), CURRENT);
     }
 
     @Test
@@ -171,13 +171,13 @@ class RolloutCoreScenariosTest {
 
     @Test
     void anImageThatApprovesNoPaymentsIsRolledBackBetweenTenMinuteBlocks() {
-        RolloutCoreScenarios.imageWithoutApprovals(simulation, TEN_MINUTES);
+        RolloutCoreScenarios.imageWithoutApprovals(simulation, TEN_MINUTES, RolloutCoreScenariosTest::operatorOf);
     }
 
     /** The deadline falls between the two blocks that the blocks gate waits for. */
     @Test
     void anImageThatApprovesNoPaymentsIsNotBlamedForBlocksThatStillHaveTime() {
-        RolloutCoreScenarios.imageWithoutApprovals(simulation, Duration.ofMinutes(1));
+        RolloutCoreScenarios.imageWithoutApprovals(simulation, Duration.ofMinutes(1), VirtualOperator::new);
     }
 
     @Test
@@ -221,7 +221,11 @@ class RolloutCoreScenariosTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORUM_CRASHES", "VOTES_ARE_LOST", "APPROVALS_ARE_LOST"})
     void aConditionSaysWhatHasStoppedBetweenTenMinuteBlocks(HaltScenario halt) {
-        halt.isReported(simulation, TEN_MINUTES);
+        halt.isReported(simulation, TEN_MINUTES, RolloutCoreScenariosTest::operatorOf);
+    }
+
+    private static VirtualOperator operatorOf(VirtualNetwork network) {
+        return new VirtualOperator(network).pollsRarely();
     }
 
     private Cluster agreeingAtOnce() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScenarioTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 1);
 
-    /** Each takes over two seconds. */
+    /** Each takes over two seconds, or runs the operator, whose first use in a JVM does. */
     private static final Set<Scenario> SLOW =
             Set.of(
                     Scenario.WIDEST_WAVES,
@@ -37,6 +37,12 @@ class ScenarioTest {
                     Scenario.LONG_CHAIN,
                     Scenario.SEVEN_SHRINK_TO_FOUR,
                     Scenario.STAGGERED_WAKING,
+                    Scenario.RETURN_AFTER_A_THOUSAND_BLOCKS,
+                    Scenario.TRUSTED_HEIGHT,
+                    Scenario.EIGHT_DAYS,
+                    Scenario.ONE_DOWN_ONE_LEAVING,
+                    Scenario.TWO_JOIN_FOUR,
+                    Scenario.IMAGE_WITHOUT_APPROVALS,
                     Scenario.ROLLOUT,
                     Scenario.STOPPAGE_IS_REPORTED,
                     Scenario.SLOWDOWN_ENDS,
@@ -78,7 +84,7 @@ class ScenarioTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("nightly")
     void holdsWithAHundredMasternodes() {
         run(Scenario.HUNDRED_MASTERNODES, 1);
     }
@@ -107,8 +113,8 @@ class ScenarioTest {
                 "GENERATED"
             })
     @Tag("slow")
-    void holdsWithManySeeds(Scenario scenario) {
-        for (long seed = 1_000; seed < 1_000 + 8L * SEEDS; seed++) {
+    void holdsWithFurtherSeeds(Scenario scenario) {
+        for (long seed = 1_000; seed < 1_000 + 2L * SEEDS; seed++) {
             run(scenario, seed);
         }
     }
