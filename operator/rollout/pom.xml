@@ -17,7 +17,6 @@
 
   <properties>
     <library.skip>true</library.skip>
-    <tests.jit>${simulations.jit}</tests.jit>
   </properties>
 
   <dependencies>
