@@ -157,7 +157,10 @@ public final class VoterCosts implements NetworkObserver {
                 && event
                         instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))) {
             add(Unit.MESSAGES, 1);
-            add(Unit.BYTES, sizes.computeIfAbsent(message, _ -> codec.encode(message, Encoding.CBOR).length));
+            add(
+                    Unit.BYTES,
+                    sizes.computeIfAbsent(
+                            message, _ -> codec.encode(message, Encoding.CBOR).length));
         }
     }
 

@@ -96,7 +96,9 @@ public final class LinkConditions {
         boolean areStrangers =
                 !one.equals(other) && strangers.contains(one) && strangers.contains(other);
         return areStrangers
-                || (!islands.isEmpty() && islands.stream()
-                        .anyMatch(island -> island.contains(one) != island.contains(other)));
+                || (!islands.isEmpty()
+                        && islands.stream()
+                                .anyMatch(
+                                        island -> island.contains(one) != island.contains(other)));
     }
 }

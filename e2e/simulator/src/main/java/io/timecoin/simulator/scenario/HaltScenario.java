@@ -31,11 +31,15 @@ enum HaltScenario {
                 .isReported(
                         simulation,
                         RolloutCoreScenarios.anyOf(
-                                RolloutCoreScenarios.INTERVALS, simulation.random()), VirtualOperator::new);
+                                RolloutCoreScenarios.INTERVALS, simulation.random()),
+                        VirtualOperator::new);
     }
 
     /** Stops a healthy network of four, and compares its conditions with what the nodes have stored. */
-    void isReported(Simulation simulation, Duration interval, Function<VirtualNetwork, VirtualOperator> operators) {
+    void isReported(
+            Simulation simulation,
+            Duration interval,
+            Function<VirtualNetwork, VirtualOperator> operators) {
         VirtualNetwork network = simulation.network(4, interval, Spender.allocations());
         VirtualOperator operator = operators.apply(network);
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);

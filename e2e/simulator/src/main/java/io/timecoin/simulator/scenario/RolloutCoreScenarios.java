@@ -53,13 +53,18 @@ final class RolloutCoreScenarios {
 
     /** An image that signs blocks and approves no payments is rolled back from its first wave, on an idle chain. */
     static void imageWithoutApprovals(Simulation simulation) {
-        imageWithoutApprovals(simulation, anyOf(INTERVALS, simulation.random()), VirtualOperator::new);
+        imageWithoutApprovals(
+                simulation, anyOf(INTERVALS, simulation.random()), VirtualOperator::new);
     }
 
-    static void imageWithoutApprovals(Simulation simulation, Duration interval, Function<VirtualNetwork, VirtualOperator> operators) {
+    static void imageWithoutApprovals(
+            Simulation simulation,
+            Duration interval,
+            Function<VirtualNetwork, VirtualOperator> operators) {
         VirtualNetwork network = simulation.network(4, interval, List.of());
         VirtualOperator operator =
-                operators.apply(network)
+                operators
+                        .apply(network)
                         .configure(rollout -> rollout.put("progressDeadline", "1m"));
         complete(simulation, network, operator, CURRENT);
         operator.apply(VirtualImage.faulty("1.1.1", SoftwareFault.NO_APPROVALS));

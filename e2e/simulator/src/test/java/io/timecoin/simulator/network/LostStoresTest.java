@@ -51,10 +51,7 @@ class LostStoresTest {
                     .isEqualTo(
                             "lacks the record of what its key has approved, and waits until blocks carry that");
             simulation.within(
-                    network,
-                    APPROVING,
-                    approves(node),
-                    node + " approves payments again");
+                    network, APPROVING, approves(node), node + " approves payments again");
         }
 
         assertThat(network.nodes()).allMatch(node -> payments(node).approves());
@@ -98,11 +95,7 @@ class LostStoresTest {
         network.startAll();
 
         Duration abstained =
-                simulation.within(
-                        network,
-                        APPROVING,
-                        approves(node),
-                        "it approves payments again");
+                simulation.within(network, APPROVING, approves(node), "it approves payments again");
 
         assertThat(abstained).isGreaterThan(Duration.ofSeconds(3));
         assertThat(node.height()).isLessThan(network.due());
@@ -122,11 +115,7 @@ class LostStoresTest {
 
         node.crash();
         network.start(node);
-        simulation.within(
-                network,
-                APPROVING,
-                approves(node),
-                node + " approves payments again");
+        simulation.within(network, APPROVING, approves(node), node + " approves payments again");
 
         assertThat(node.height()).isGreaterThan(lostAt + 18);
     }
@@ -149,11 +138,7 @@ class LostStoresTest {
 
         network.start(node);
 
-        simulation.within(
-                network,
-                APPROVING,
-                approves(node),
-                node + " approves payments again");
+        simulation.within(network, APPROVING, approves(node), node + " approves payments again");
         assertThat(node.height()).isGreaterThan(lostAt + 18);
     }
 

@@ -171,13 +171,15 @@ class RolloutCoreScenariosTest {
 
     @Test
     void anImageThatApprovesNoPaymentsIsRolledBackBetweenTenMinuteBlocks() {
-        RolloutCoreScenarios.imageWithoutApprovals(simulation, TEN_MINUTES, RolloutCoreScenariosTest::operatorOf);
+        RolloutCoreScenarios.imageWithoutApprovals(
+                simulation, TEN_MINUTES, RolloutCoreScenariosTest::operatorOf);
     }
 
     /** The deadline falls between the two blocks that the blocks gate waits for. */
     @Test
     void anImageThatApprovesNoPaymentsIsNotBlamedForBlocksThatStillHaveTime() {
-        RolloutCoreScenarios.imageWithoutApprovals(simulation, Duration.ofMinutes(1), VirtualOperator::new);
+        RolloutCoreScenarios.imageWithoutApprovals(
+                simulation, Duration.ofMinutes(1), VirtualOperator::new);
     }
 
     @Test

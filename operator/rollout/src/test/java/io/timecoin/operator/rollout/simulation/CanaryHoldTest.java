@@ -52,7 +52,8 @@ class CanaryHoldTest {
         pause(scenario, false).run(Duration.ofMinutes(2));
         assertThat(upgraded(scenario)).hasSize(1);
 
-        assertThat(scenario.everySecond().runUntil(RolloutStep.COMPLETE)).isGreaterThan(Duration.ofMinutes(1));
+        assertThat(scenario.everySecond().runUntil(RolloutStep.COMPLETE))
+                .isGreaterThan(Duration.ofMinutes(1));
     }
 
     @ParameterizedTest

@@ -73,19 +73,22 @@ public final class Scenario {
 
     /** A network that runs its spec. */
     public static Scenario running(TimeNetworkSpec spec) {
-        Scenario scenario = new Scenario(spec);
-        scenario.runUntil(Duration.ofMinutes(10), status -> status.phase() == Phase.RUNNING);
-        scenario.run(Duration.ofSeconds(20));
-        return scenario;
+        return new Scenario(spec).start();
     }
 
     /** A network that runs its spec, where masternodes can join and leave. */
     public static Scenario admitting(TimeNetworkSpec spec) {
         Scenario scenario = new Scenario(spec);
         scenario.network.admitMasternodes();
-        scenario.runUntil(Duration.ofMinutes(10), status -> status.phase() == Phase.RUNNING);
-        scenario.run(Duration.ofSeconds(20));
-        return scenario;
+        return scenario.start();
+    }
+
+    /** Starts the network and lets it run for 20 seconds, in the middle of which a reconcile would find nothing to do. */
+    private Scenario start() {
+        runUntil(Duration.ofMinutes(10), status -> status.phase() == Phase.RUNNING);
+        tick();
+        network.advance(Duration.ofSeconds(17));
+        return run(Duration.ofSeconds(2));
     }
 
     /** Has the platform compare templates, so that only the pools that change restart. */
