@@ -85,8 +85,8 @@ public final class Account {
     }
 
     /**
-     * Sets who is told the IDs of a payment's transactions once they are signed, before the wallet stores or submits
-     * them. From then on the payment may become final, whatever happens to this process.
+     * Sets the listener that receives the IDs of a payment's transactions once they are signed, before the wallet stores
+     * or submits them. From then on the payment may become final, whatever happens to this process.
      */
     public void beforeSending(Consumer<List<Hash>> listener) {
         beforeSending = listener;

@@ -28,7 +28,7 @@ final class CoinCounter {
     /** Outputs that one step finds through the owner index, with a lookup for each. */
     static final int INDEX_PAGE = 2_048;
 
-    /** Rows of the UTXO set that one step reads in sequence, whoever owns them. */
+    /** Rows of the UTXO set that one step reads in sequence, of any owner. */
     private static final int SCAN_PAGE = 4_096;
 
     /** A lookup costs about as much as this many rows in sequence. */

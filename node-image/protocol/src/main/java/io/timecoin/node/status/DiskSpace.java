@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
  * @param totalBytes the size of the file system; 0 if the node cannot read it
  * @param freeBytes what the node may still write
  * @param dataBytes the size of the data directory
- * @param bytesPerSecond how fast the file system has filled recently, whoever wrote to it; 0 if it has not, and empty
+ * @param bytesPerSecond how fast the file system has filled recently, through any writer; 0 if it has not, and empty
  *     until the node has observed it for long enough
  * @param secondsLeft the time until it is full at that rate; empty unless it is filling
  */

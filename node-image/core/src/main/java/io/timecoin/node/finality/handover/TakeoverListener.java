@@ -4,8 +4,7 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 
 /**
- * Is told what the lock handover has decided about each payment of an earlier voter set, so that the mempool can
- * follow.
+ * Receives the lock handover's decision about each payment of an earlier voter set, so that the mempool can follow.
  */
 public interface TakeoverListener {
     /** An earlier set approved the transaction, or may have, and the current set must approve it again. */

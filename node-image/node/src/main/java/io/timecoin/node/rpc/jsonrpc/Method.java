@@ -16,9 +16,9 @@ public record Method(
 
     /** Who may call a method. */
     public enum Access {
-        /** Whoever presents a client token, or the node's own token or cookie. */
+        /** Callers with a client token, or with the node's own token or cookie. */
         CLIENT,
-        /** Only whoever presents the node's own token or cookie. */
+        /** Only callers with the node's own token or cookie. */
         ADMINISTRATOR
     }
 
