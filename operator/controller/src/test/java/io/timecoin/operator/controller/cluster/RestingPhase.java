@@ -1,5 +1,7 @@
 package io.timecoin.operator.controller.cluster;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 
@@ -39,7 +41,7 @@ enum RestingPhase {
 
     void await(TestCluster cluster) {
         switch (this) {
-            case IDLE -> cluster.awaitCondition("RolloutComplete", "AsExpected");
+            case IDLE -> awaitWhole(cluster, "AsExpected");
             case WAVE ->
                     cluster.await(
                             "in a wave",
@@ -49,11 +51,34 @@ enum RestingPhase {
                                                     .contains("ImagePullBackOff"));
             case HOLD -> cluster.awaitCondition("RolloutComplete", "AwaitingPromotion");
             case PAUSED -> cluster.awaitCondition("RolloutComplete", "Paused");
-            case ROLLED_BACK -> cluster.awaitCondition("RolloutComplete", "RolledBack");
+            case ROLLED_BACK -> awaitWhole(cluster, "RolledBack");
             case FAILED -> cluster.awaitCondition("Degraded", "Paused");
             case HIBERNATED ->
                     cluster.await("hibernated", status -> status.phase() == Phase.HIBERNATED);
         }
+    }
+
+    /** A masternode that is still down when the next rollout begins would be excused, and its bad image would fail no gate. */
+    private static void awaitWhole(TestCluster cluster, String reason) {
+        cluster.awaitCondition("RolloutComplete", reason);
+        cluster.awaitTrue(
+                "with a ready Pod for each StatefulSet",
+                () ->
+                        cluster.all(StatefulSet.class).stream()
+                                .allMatch(set -> hasReadyPod(cluster, set)));
+        cluster.await(
+                "with all masternodes live",
+                status ->
+                        status.masternodes() != null
+                                && status.masternodes().live() == status.masternodes().desired());
+    }
+
+    /** The Pod of a deleted StatefulSet of the same name does not count. */
+    private static boolean hasReadyPod(TestCluster cluster, StatefulSet set) {
+        return cluster.find(Pod.class, set.getMetadata().getName() + "-0")
+                .filter(pod -> pod.hasOwnerReferenceFor(set) && !pod.isMarkedForDeletion())
+                .filter(StatefulSetController::isReady)
+                .isPresent();
     }
 
     private static String with(String version, String rollout) {

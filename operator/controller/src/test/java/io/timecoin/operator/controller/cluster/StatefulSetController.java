@@ -325,7 +325,7 @@ final class StatefulSetController implements AutoCloseable {
                 && known.getConditions().equals(next.getConditions());
     }
 
-    private static boolean isReady(Pod pod) {
+    static boolean isReady(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .anyMatch(condition -> condition.getStatus().equals("True"));
     }
