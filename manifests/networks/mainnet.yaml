@@ -15,7 +15,7 @@ kind: TimeNetwork
 metadata:
   name: mainnet
 spec:
-  image: time-node:1.5.0
+  image: time-node:1.6.0
   chain:
     network: Mainnet
     blockInterval: 10m

@@ -4,7 +4,7 @@ kind: TimeNetwork
 metadata:
   name: mixed-tiers
 spec:
-  image: time-node:1.5.0
+  image: time-node:1.6.0
   chain:
     network: Testnet
     blockInterval: 2s

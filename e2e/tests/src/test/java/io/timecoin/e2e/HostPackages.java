@@ -30,7 +30,7 @@ final class HostPackages {
                 """,
                 packages.toString(),
                 "next.deb",
-                "1.5.1");
+                "1.6.1");
         return packages;
     }
 }

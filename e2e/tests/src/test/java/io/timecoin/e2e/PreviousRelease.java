@@ -18,11 +18,11 @@ import java.util.List;
  * user's cache directory.
  */
 public record PreviousRelease(Path folder) {
-    public static final String VERSION = "1.4.0";
+    public static final String VERSION = "1.5.0";
     public static final String NODE_IMAGE = "time-node:" + VERSION;
 
     /** The commit as the release's programs report it. */
-    public static final String COMMIT = "403b870a";
+    public static final String COMMIT = "38cdc2cb";
 
     /** The files of its checkout that its archive ships, besides Java and native libraries. */
     static final List<String> PRODUCT =

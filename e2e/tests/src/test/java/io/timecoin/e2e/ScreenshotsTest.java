@@ -77,7 +77,7 @@ class ScreenshotsTest {
                     });
 
             ConsoleScenarios.follow(page, "Rollout");
-            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.5.1");
+            StartedCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.6.1");
             Eventually.await("the last gate of the second wave of two", () -> isLateInWave(page));
             capture(page, "rollout", ".nodes");
             assertThat(page.locator(".verdict.changing:not(.troubled)")).isVisible();

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
 class ComposeIT {
     /** The tags are specific to this test, so that it overwrites no other image. */
-    private static final String IMAGE = "time-node:1.5.0-containers";
+    private static final String IMAGE = "time-node:1.6.0-containers";
 
-    private static final String NEXT_IMAGE = "time-node:1.5.1-containers";
+    private static final String NEXT_IMAGE = "time-node:1.6.1-containers";
     private static final List<String> MASTERNODES =
             List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
@@ -142,10 +142,10 @@ class ComposeIT {
 
         Eventually.await(
                 "free-0 reports its new version",
-                () -> node("free-0").version().equals("1.5.1-containers"));
+                () -> node("free-0").version().equals("1.6.1-containers"));
         awaitBlocks(1);
         assertThat(node("free-0").height()).isGreaterThan(before);
-        assertThat(node("gold-0").version()).isEqualTo("1.5.0-containers");
+        assertThat(node("gold-0").version()).isEqualTo("1.6.0-containers");
     }
 
     /** Waits until every node is this many blocks above the first node's current height. */

@@ -74,7 +74,7 @@ class TestnetIT {
                         .test(
                                 java17.get(),
                                 example("xml"),
-                                example("java").replace("time-testnet:1.5.0", IMAGE));
+                                example("java").replace("time-testnet:1.6.0", IMAGE));
 
         assertThat(output)
                 .contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
@@ -90,7 +90,7 @@ class TestnetIT {
                         kind: TimeNetwork
                         metadata: {name: own}
                         spec:
-                          image: time-node:1.5.0
+                          image: time-node:1.6.0
                           chain: {network: Mainnet}
                           masternodes: [{name: own, tier: Gold, replicas: 3}]
                         """);

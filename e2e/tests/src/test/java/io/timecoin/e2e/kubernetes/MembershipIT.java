@@ -80,8 +80,8 @@ class MembershipIT {
         first.upgradeTo(Images.NEXT_NODE);
         second.upgradeTo(Images.NEXT_NODE);
 
-        assertThat(first.awaitComplete().version()).isEqualTo("1.5.1");
-        assertThat(second.awaitComplete().version()).isEqualTo("1.5.1");
+        assertThat(first.awaitComplete().version()).isEqualTo("1.6.1");
+        assertThat(second.awaitComplete().version()).isEqualTo("1.6.1");
         Eventually.await(
                 "a connection with each masternode of the first owner",
                 () -> second.node("free-0").filter(node -> node.peers().size() == 4).isPresent());
@@ -111,7 +111,7 @@ class MembershipIT {
         kind: TimeNetwork
         metadata: {name: testnet, namespace: %s}
         spec:
-          image: time-node:1.5.0
+          image: time-node:1.6.0
           chain:
             network: Testnet
             join: {genesisHash: "%s", trusted: {height: %d, hash: "%s"}}

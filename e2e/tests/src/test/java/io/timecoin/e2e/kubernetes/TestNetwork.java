@@ -134,7 +134,7 @@ final class TestNetwork implements Reportable {
         kind: TimeNetwork
         metadata: {name: %s, namespace: %s}
         spec:
-          image: time-node:1.5.0
+          image: time-node:1.6.0
           chain: {network: Testnet, blockInterval: 4s, admission: Free}
           masternodes:
           - {name: gold, tier: Gold, replicas: 1, %3$s}

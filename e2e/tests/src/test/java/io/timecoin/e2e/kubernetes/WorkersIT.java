@@ -53,7 +53,7 @@ class WorkersIT {
             ExternalProgram.of("docker", "install docker and put it in PATH");
 
     /** Healthy until the test kills its processes. */
-    private static final String CRASHING_NODE = "time-node:1.5.3";
+    private static final String CRASHING_NODE = "time-node:1.6.3";
 
     private static final String RPC_POOL_AND_HOLD =
             """
@@ -162,7 +162,7 @@ class WorkersIT {
 
             assertThat(client.failures()).isEmpty();
             client.settle();
-            assertThat(after.version()).isEqualTo("1.5.1");
+            assertThat(after.version()).isEqualTo("1.6.1");
             assertThat(TestNetwork.lastRollout(after).waves()).isGreaterThan(1);
         }
         network.assertOneHash();

@@ -61,7 +61,7 @@ class GeneratedManifestsTest {
             kind: TimeNetwork
             metadata: {name: testnet}
             spec:
-              image: time-node:1.5.0
+              image: time-node:1.6.0
               chain: {network: Testnet}
               masternodes: [{name: gold, tier: Gold}, {name: bronze, tier: Bronze, replicas: 3}]
             """;

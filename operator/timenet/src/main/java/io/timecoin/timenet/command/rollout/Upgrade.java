@@ -25,7 +25,7 @@ public final class Upgrade extends RolloutCommand {
             names = "--image",
             paramLabel = "NAME:TAG",
             description =
-                    "The image, such as time-node:1.5.1; built from this checkout if missing.")
+                    "The image, such as time-node:1.6.1; built from this checkout if missing.")
     private Optional<String> option = Optional.empty();
 
     @Parameters(
