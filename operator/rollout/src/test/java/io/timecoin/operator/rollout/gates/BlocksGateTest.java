@@ -86,6 +86,7 @@ class BlocksGateTest extends GateFixture {
     void requiresHeartbeatsInsteadOfBlocksAtLongIntervals() {
         useTenMinuteBlocks();
         List.of("silver-0", "bronze-0").forEach(name -> sawHeartbeat(name, now));
+        sawHeartbeat("free-0", Instant.EPOCH);
         assertThat(evaluate().isPassed()).isTrue();
 
         sawHeartbeat("bronze-0", Instant.EPOCH);

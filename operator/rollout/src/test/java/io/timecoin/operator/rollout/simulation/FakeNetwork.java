@@ -29,14 +29,13 @@ import java.util.stream.Stream;
  */
 public final class FakeNetwork {
     private static final Duration COMMIT = Duration.ofMillis(100);
+    private static final Duration STEP = Duration.ofMillis(100);
     private static final int CATCH_UP_BLOCKS = 20;
 
     final FakeSeats seats = new FakeSeats();
     private final Map<String, FakeNode> nodes = new LinkedHashMap<>();
     private final Map<String, FakeNode> removed = new LinkedHashMap<>();
-    private final Map<String, Behaviour> behaviours = new LinkedHashMap<>();
-    private final Set<String> missingImages = new TreeSet<>();
-    private final Map<String, String> versions = new LinkedHashMap<>();
+    private final FakeImages images = new FakeImages();
     private final Set<String> members = new TreeSet<>();
     private final Map<String, Boolean> changes = new LinkedHashMap<>();
     private final Map<String, RegistrationBlocker> obstacles = new LinkedHashMap<>();
@@ -97,7 +96,7 @@ public final class FakeNetwork {
         withoutQuorum = 0;
     }
 
-    /** The number of time steps without a quorum. */
+    /** The number of time steps in which fewer than a quorum were {@link #live}. */
     public long stepsWithoutQuorum() {
         return withoutQuorum;
     }
@@ -130,8 +129,65 @@ public final class FakeNetwork {
 
     /** Sets the behaviour of a revision's nodes. */
     public void define(Revision revision, Behaviour behaviour) {
-        behaviours.put(revision.id(), behaviour);
-        versions.put(revision.id(), revision.version());
+        images.define(revision, Optional.empty(), behaviour);
+    }
+
+    /** Sets the behaviour of one pool's nodes on a revision, as a bad setting of that pool does. */
+    void define(Revision revision, String pool, Behaviour behaviour) {
+        images.define(revision, Optional.of(pool), behaviour);
+    }
+
+    /** Gives a revision's nodes a defect. */
+    void define(Revision revision, Defect defect) {
+        images.define(revision, Optional.empty(), defect);
+    }
+
+    /** Gives one pool's nodes a defect on a revision. */
+    void define(Revision revision, String pool, Defect defect) {
+        images.define(revision, Optional.of(pool), defect);
+    }
+
+    /** From now on, the masternode crashes on the revisions with these IDs. Any other revision cures it. */
+    void crashOn(String name, Predicate<String> revisions) {
+        node(name).crashesOn = revisions;
+        images.imprint(node(name));
+    }
+
+    /** From now on, the masternode finds no host on the revisions with these IDs. Any other revision cures it. */
+    void findNoHostOn(String name, Predicate<String> revisions) {
+        FakeNode node = node(name);
+        boolean wasPending = node.unschedulable;
+        node.unschedulableOn = revisions;
+        node.wasDisturbed = true;
+        images.imprint(node);
+        if (wasPending && !node.unschedulable) {
+            node.boot(now, FakeNode.START_TIME);
+        }
+    }
+
+    /** The masternode begins to rebuild its data. Only time in which it runs counts, and a restart loses no progress. */
+    void rebuild(String name, Duration length) {
+        node(name).beginRebuild(length);
+    }
+
+    /** The masternode's next start begins with a {@link #rebuild}. */
+    void rebuildAtNextStart(String name, Duration length) {
+        node(name).nextRebuild = length;
+    }
+
+    /** The next block that can do without this voter's signature does so. */
+    void voteLate(String name) {
+        node(name).votesLate = true;
+    }
+
+    /** The masternode reports that it approves no payments until this many further blocks have come. */
+    void abstain(String name, int blocks) {
+        node(name).abstainsUntil = height + blocks;
+    }
+
+    /** After each later start, and after its host returns, the masternode needs this long to sync. */
+    void syncSlowly(String name, Duration time) {
+        node(name).syncTime = time;
     }
 
     /** Sets the masternodes' clocks ahead by this amount. */
@@ -280,9 +336,10 @@ public final class FakeNetwork {
     public void breakHost(String name, boolean broken) {
         FakeNode node = node(name);
         node.hostBroken = broken;
-        node.brokeAt = broken ? now : node.brokeAt;
         node.wasDisturbed = true;
-        node.upAt = now.plus(FakeNode.START_TIME);
+        if (!broken) {
+            node.boot(now, FakeNode.START_TIME);
+        }
     }
 
     public boolean isBroken(String name) {
@@ -291,26 +348,53 @@ public final class FakeNetwork {
 
     /** Makes this revision's image impossible to pull. */
     public void loseImage(Revision revision) {
-        missingImages.add(revision.id());
+        images.lose(revision);
     }
 
     public String revisionOf(String name) {
         return node(name).running;
     }
 
-    /** Advances time in small steps. */
+    /** Advances time by a multiple of 100 ms, and skips the steps in which nothing happens. */
     public void advance(Duration time) {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
-            now = now.plusMillis(100);
-            for (FakeNode node : nodes.values()) {
-                crash(node);
-                node.height = node.isSynced(now) ? height : node.height;
+            step();
+            long idle = Duration.between(now, nextEvent(end)).minusNanos(1).dividedBy(STEP);
+            if (idle > 0) {
+                pass(STEP.multipliedBy(idle));
+                withoutQuorum += voters().isEmpty() ? idle : 0;
             }
-            decideBlocks();
-            letOneGo();
-            withoutQuorum += voters().isEmpty() ? 1 : 0;
         }
+    }
+
+    private void step() {
+        pass(STEP);
+        for (FakeNode node : nodes.values()) {
+            crash(node);
+            node.height = node.isSynced(now) ? height : node.height;
+        }
+        decideBlocks();
+        letOneGo();
+        withoutQuorum += voters().isEmpty() ? 1 : 0;
+    }
+
+    private void pass(Duration time) {
+        nodes.values().forEach(node -> node.run(now, time));
+        now = now.plus(time);
+    }
+
+    /** When a node or the chain next changes by itself, or else {@code end}. */
+    private Instant nextEvent(Instant end) {
+        Instant next = end;
+        for (FakeNode node : nodes.values()) {
+            next = earlier(next, asks && node.waitsToStop ? now : node.nextEvent(now));
+        }
+        return canDecide() ? earlier(next, nextSlot().plus(COMMIT).minus(clockError)) : next;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
     }
 
     /** Masternodes stop one at a time. On a halted chain they stop without asking. */
@@ -336,7 +420,7 @@ public final class FakeNetwork {
         return new Observation(own, new RegistrationState(ids, obstacles, admits), now);
     }
 
-    /** The number of masternodes that can currently decide a block together. */
+    /** The number of voters that are synced, or 0 if they are fewer than a quorum. They may still sign nothing. */
     public int live() {
         return voters().size();
     }
@@ -361,9 +445,7 @@ public final class FakeNetwork {
 
     private void begin(FakeNode node) {
         node.start(now);
-        node.imageMissing = missingImages.contains(node.running);
-        node.behaviour = behaviours.getOrDefault(node.running, Behaviour.GOOD);
-        node.version = versions.getOrDefault(node.running, "");
+        images.imprint(node);
     }
 
     private void crash(FakeNode node) {
@@ -373,27 +455,53 @@ public final class FakeNetwork {
         }
     }
 
+    /** When the next block is due. */
+    Instant nextSlot() {
+        return genesis.plus(interval.multipliedBy(height + 1));
+    }
+
     private void decideBlocks() {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
-            Instant slot = genesis.plusMillis(interval.toMillis() * (height + 1));
-            if (now.plus(clockError).isBefore(slot.plus(COMMIT))) {
+            Instant slot = nextSlot();
+            if (now.plus(clockError).isBefore(slot.plus(COMMIT)) || !canDecide()) {
                 return;
             }
             List<FakeNode> voters = voters();
-            if (voters.size() < quorum().votes()) {
-                return;
-            }
             height++;
+            sign();
             changeOne();
             boolean late = now.isAfter(slot.plus(interval));
             missed += late ? 1 : 0;
             for (FakeNode voter : voters) {
                 voter.height = height;
                 voter.missedSlots += late ? 1 : 0;
-                voter.lastSigned =
-                        voter.behaviour == Behaviour.NEVER_SIGNS ? voter.lastSigned : height;
             }
         }
+    }
+
+    /** A block waits for a late vote only if the quorum needs it. */
+    private void sign() {
+        List<FakeNode> signers = signers();
+        int spare = signers.size() - quorum().votes();
+        for (FakeNode signer : signers) {
+            if (signer.votesLate && spare > 0) {
+                signer.votesLate = false;
+                spare--;
+            } else {
+                signer.lastSigned = height;
+            }
+        }
+    }
+
+    /** The live voters that really sign. */
+    private List<FakeNode> signers() {
+        return voters().stream().filter(one -> one.behaviour != Behaviour.NEVER_SIGNS).toList();
+    }
+
+    /** Whether a block that is due would come. */
+    boolean canDecide() {
+        return signers().size() >= quorum().votes()
+                && voters().stream().anyMatch(voter -> voter.proposes);
     }
 
     /** Unseats a silent voter. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** One masternode of a {@link FakeNetwork}: a process that restarts in virtual time. */
 final class FakeNode {
@@ -57,8 +58,31 @@ final class FakeNode {
     /** Whether something other than its platform has stopped it since its last assignment. */
     boolean wasDisturbed;
 
-    /** When its host last failed. */
-    Instant brokeAt = Instant.EPOCH;
+    /** When its peers last had a connection to it. */
+    Instant heardAt = Instant.EPOCH;
+
+    /** The IDs of the revisions on which this node alone crashes. */
+    Predicate<String> crashesOn = _ -> false;
+
+    /** The IDs of the revisions on which this node alone finds no host. */
+    Predicate<String> unschedulableOn = _ -> false;
+
+    boolean unschedulable;
+    boolean proposes = true;
+    boolean votesLate;
+
+    /** The height from which it approves payments again. */
+    long abstainsUntil;
+
+    Duration syncTime = Duration.ZERO;
+    Duration nextRebuild = Duration.ZERO;
+
+    /** Whether its rebuild reports the same progress forever. */
+    boolean rebuildIsStuck;
+
+    private Instant syncedAt = Instant.MIN;
+    private Duration rebuildLength = Duration.ZERO;
+    private Duration rebuildLeft = Duration.ZERO;
 
     FakeNode(String name, String pool, Tier tier, Optional<String> zone) {
         this.name = name;
@@ -83,18 +107,79 @@ final class FakeNode {
         waitsToStop = false;
         instances++;
         running = assigned;
-        startedAt = now;
-        upAt = now.plus(isPod ? POD_START_TIME : START_TIME);
         missedSlots = 0;
+        boot(now, isPod ? POD_START_TIME : START_TIME);
+    }
+
+    /** Starts its process, which is up after the delay. */
+    void boot(Instant now, Duration delay) {
+        startedAt = now;
+        upAt = now.plus(delay);
+        syncedAt = upAt.plus(syncTime);
         heightAtStart = height;
+        if (nextRebuild.isPositive()) {
+            beginRebuild(nextRebuild);
+            nextRebuild = Duration.ZERO;
+        }
+    }
+
+    void beginRebuild(Duration length) {
+        rebuildLength = length;
+        rebuildLeft = length;
+    }
+
+    /** Whether a rebuild is unfinished, even if the process is not running. */
+    boolean mustRebuild() {
+        return rebuildLeft.isPositive();
+    }
+
+    /** What it answers during a rebuild. */
+    Optional<String> progress(Instant now) {
+        if (!isRebuilding(now)) {
+            return Optional.empty();
+        }
+        long percent = rebuildLength.minus(rebuildLeft).multipliedBy(100).dividedBy(rebuildLength);
+        return Optional.of(percent + " % of the rebuild from the blocks");
+    }
+
+    private boolean isRebuilding(Instant now) {
+        return mustRebuild() && isRunningANode(now);
+    }
+
+    /** Lets time pass that ends no later than its {@link #nextEvent}. */
+    void run(Instant from, Duration time) {
+        if (canHandshake(from)) {
+            heardAt = from.plus(time);
+        }
+        if (isRebuilding(from) && !rebuildIsStuck) {
+            rebuildLeft = rebuildLeft.minus(time);
+            if (!mustRebuild()) {
+                upAt = from.plus(time);
+            }
+        }
+    }
+
+    /** When it next changes by itself; {@link Instant#MAX} for never. */
+    Instant nextEvent(Instant now) {
+        if (upAt.isAfter(now)) {
+            return upAt;
+        }
+        Instant synced = syncedAt.isAfter(now) ? syncedAt : Instant.MAX;
+        Instant rebuilt =
+                isRebuilding(now) && !rebuildIsStuck ? now.plus(rebuildLeft) : Instant.MAX;
+        return synced.isBefore(rebuilt) ? synced : rebuilt;
     }
 
     boolean isUp(Instant now) {
-        return !stopped && !imageMissing && !hostBroken && !upAt.isAfter(now);
+        return !stopped && !imageMissing && !unschedulable && !hostBroken && !upAt.isAfter(now);
     }
 
     /** Whether it communicates with other nodes. */
     boolean isReachable(Instant now) {
+        return isRunningANode(now) && !mustRebuild();
+    }
+
+    private boolean isRunningANode(Instant now) {
         return isUp(now)
                 && behaviour != Behaviour.HANGS
                 && behaviour != Behaviour.CRASHES
@@ -108,12 +193,15 @@ final class FakeNode {
     }
 
     boolean isSynced(Instant now) {
-        return canHandshake(now) && behaviour != Behaviour.NEVER_SYNCS;
+        return canHandshake(now) && behaviour != Behaviour.NEVER_SYNCS && !syncedAt.isAfter(now);
     }
 
     ContainerState container(Instant now) {
         if (stopped || hostBroken) {
             return new ContainerState.Stopped(stopReason);
+        }
+        if (unschedulable) {
+            return new ContainerState.Waiting("Unschedulable: no host has enough memory");
         }
         if (imageMissing) {
             return new ContainerState.Waiting("ImagePullBackOff");

@@ -28,6 +28,11 @@ record FakeObserver(
         Instant genesis,
         Duration interval,
         Instant now) {
+    private static final int BLOCKS_PER_HEARTBEAT = 5;
+    private static final long MIN_HEARTBEAT_MILLIS = 5_000;
+    private static final long MAX_HEARTBEAT_MILLIS = 60_000;
+    private static final Duration ACTIVE_FOR = Duration.ofMinutes(3);
+
     Masternode masternode(FakeNode node) {
         Optional<Instance> instance =
                 node.stopped
@@ -53,11 +58,15 @@ record FakeObserver(
     }
 
     private Health health(FakeNode node) {
-        if (node.stopped || node.hostBroken) {
+        if (node.stopped || node.hostBroken || node.unschedulable) {
             return new Health.NotRunning();
         }
         if (node.isUp(now) && node.behaviour == Behaviour.ANSWERS_SOMETHING_ELSE) {
             return new Health.NotAMasternode("GET /status answers HTTP 404");
+        }
+        Optional<String> progress = node.progress(now).filter(_ -> !node.hidden);
+        if (progress.isPresent()) {
+            return new Health.Starting(progress.get());
         }
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");
@@ -78,11 +87,7 @@ record FakeObserver(
                         node.ownName(),
                         node.tier.name(),
                         node.isSynced(now),
-                        new NodeStatus.Payments(
-                                node.behaviour != Behaviour.NEVER_APPROVES
-                                        && !seats.withoutLocks.contains(node.name),
-                                "has lost its store",
-                                false),
+                        payments(node),
                         seconds(node.upAt),
                         chain(node, foreign),
                         consensus(node),
@@ -95,6 +100,15 @@ record FakeObserver(
                                                 node.nodeId, node.ownName(), now, 1))
                                 : List.of())
                 .withSeats(seats(node));
+    }
+
+    private NodeStatus.Payments payments(FakeNode node) {
+        if (node.behaviour == Behaviour.NEVER_APPROVES || seats.withoutLocks.contains(node.name)) {
+            return new NodeStatus.Payments(false, "has lost its store", false);
+        }
+        return node.height < node.abstainsUntil
+                ? new NodeStatus.Payments(false, NodeStatus.Payments.ABSTAINS, false)
+                : new NodeStatus.Payments(true, "approves", false);
     }
 
     private NodeStatus.Handshakes handshakes(FakeNode node, int completed) {
@@ -180,27 +194,46 @@ record FakeObserver(
         List<NodeStatus.MemberActivity> members =
                 nodes.stream()
                         .filter(node -> counted.contains(node.name))
-                        .map(node ->
-                                NodeStatus.MemberActivity.signedAt(
-                                        node.nodeId, node.ownName(), seen(self, node)))
+                        .map(node -> activity(self, node))
                         .toList();
-        int active =
-                self.canHandshake(now)
-                        ? (int)
-                                nodes.stream()
-                                        .filter(node ->
-                                                counted.contains(node.name) && isActive(node, self))
-                                        .count()
-                        : 1;
+        int active = (int) members.stream().filter(NodeStatus.MemberActivity::active).count();
         return new NodeStatus.Consensus(active, members.size(), quorum, self.height + 1, members);
     }
 
-    /** A dead masternode stays active for three minutes, on the nodes that have had its last heartbeat. */
-    private boolean isActive(FakeNode node, FakeNode observer) {
-        return node.isSynced(now)
-                || (node.hostBroken
-                        && observer.upAt.isBefore(node.brokeAt)
-                        && now.isBefore(node.brokeAt.plus(Duration.ofMinutes(3))));
+    private NodeStatus.MemberActivity activity(FakeNode self, FakeNode other) {
+        Optional<Instant> heartbeat = lastHeartbeat(self, other);
+        return new NodeStatus.MemberActivity(
+                other.nodeId,
+                other.ownName(),
+                heartbeat.filter(last -> !last.plus(ACTIVE_FOR).isBefore(now)).isPresent(),
+                seen(self, other),
+                heartbeat,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /**
+     * A voter sends a heartbeat to each new peer and then at intervals, even if it is not synced or signs no block. A node
+     * remembers those that it has received since its own start.
+     */
+    private Optional<Instant> lastHeartbeat(FakeNode self, FakeNode other) {
+        if (self != other && !self.canHandshake(now)) {
+            return Optional.empty();
+        }
+        if (self != other && !other.canHandshake(now)) {
+            return Optional.of(other.heardAt).filter(self.upAt::isBefore);
+        }
+        long period =
+                Math.clamp(
+                        interval.toMillis() * BLOCKS_PER_HEARTBEAT,
+                        MIN_HEARTBEAT_MILLIS,
+                        MAX_HEARTBEAT_MILLIS);
+        long connected = now.toEpochMilli() - connectedAt(self, other).toEpochMilli();
+        return Optional.of(now.minusMillis(connected % period));
+    }
+
+    private static Instant connectedAt(FakeNode one, FakeNode other) {
+        return one.upAt.isAfter(other.upAt) ? one.upAt : other.upAt;
     }
 
     private List<NodeStatus.Peer> peers(FakeNode self) {
@@ -214,7 +247,7 @@ record FakeObserver(
     }
 
     private NodeStatus.Peer peer(FakeNode self, FakeNode other) {
-        Instant since = self.upAt.isAfter(other.upAt) ? self.upAt : other.upAt;
+        Instant since = connectedAt(self, other);
         return new NodeStatus.Peer(
                 other.nodeId, other.ownName(), seconds(since), other.height, other.version, 1, 0);
     }

@@ -37,6 +37,8 @@ public final class Scenario {
     /** Leaves several reconciles in each minute, the shortest period that tests configure for a long wait. */
     private static final long MAX_STEP_SECONDS = 15;
 
+    private static final int AWAITED_BLOCKS = 5;
+
     public final FakeNetwork network;
     public final FakeOperator operator;
     final FakeRevisions revisions;
@@ -85,7 +87,7 @@ public final class Scenario {
 
     /** Starts the network and lets it run for 20 seconds, in the middle of which a reconcile would find nothing to do. */
     private Scenario start() {
-        runUntil(Duration.ofMinutes(10), status -> status.phase() == Phase.RUNNING);
+        runUntil(withBlocks(Duration.ofMinutes(10)), status -> status.phase() == Phase.RUNNING);
         tick();
         network.advance(Duration.ofSeconds(17));
         return run(Duration.ofSeconds(2));
@@ -228,10 +230,15 @@ public final class Scenario {
         return Duration.between(start, network.now());
     }
 
+    /** Adds the time for the few blocks that a rollout may wait for. */
+    private Duration withBlocks(Duration time) {
+        return time.plus(spec.chain().blockInterval().duration().multipliedBy(AWAITED_BLOCKS));
+    }
+
     /** Runs until masternodes of this wave are being replaced. */
     public Duration runUntilWave(int wave) {
         return runUntil(
-                Duration.ofMinutes(5),
+                withBlocks(Duration.ofMinutes(5)),
                 status ->
                         status.rollout() != null
                                 && status.rollout().revision().equals(Revision.of(spec).id())
@@ -243,7 +250,7 @@ public final class Scenario {
     public Duration runUntil(RolloutStep step) {
         String revision = Revision.of(spec).id();
         return runUntil(
-                Duration.ofMinutes(30),
+                withBlocks(Duration.ofMinutes(30)),
                 status ->
                         status.rollout() != null
                                 && status.rollout().revision().equals(revision)

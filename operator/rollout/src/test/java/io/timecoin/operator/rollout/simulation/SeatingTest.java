@@ -171,7 +171,7 @@ class SeatingTest {
                 .endsWith("4 seats tolerate 1 faulty voter");
 
         scenario.network.breakHost("gold-3", true);
-        scenario.run(A_WHILE);
+        scenario.run(A_WHILE.plusMinutes(3));
 
         assertThat(condition(scenario.status(), "FaultTolerant"))
                 .startsWith("False AbsentVoterSeated: absent but still seated: gold-3");

@@ -1,0 +1,51 @@
+package io.timecoin.operator.rollout.simulation;
+
+import io.timecoin.operator.rollout.network.Revision;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What each revision of a {@link FakeNetwork} does to the nodes that run it. A pool's own entry overrides the revision's. */
+final class FakeImages {
+    private record Key(String revision, Optional<String> pool) {}
+
+    private final Map<Key, Behaviour> behaviours = new HashMap<>();
+    private final Map<Key, Defect> defects = new HashMap<>();
+    private final Map<String, String> versions = new HashMap<>();
+    private final Set<String> missing = new HashSet<>();
+
+    void define(Revision revision, Optional<String> pool, Behaviour behaviour) {
+        behaviours.put(new Key(revision.id(), pool), behaviour);
+        versions.put(revision.id(), revision.version());
+    }
+
+    void define(Revision revision, Optional<String> pool, Defect defect) {
+        defects.put(new Key(revision.id(), pool), defect);
+    }
+
+    void lose(Revision revision) {
+        missing.add(revision.id());
+    }
+
+    /** Gives a node that has just started the traits of its revision, and those of its own ailment. */
+    void imprint(FakeNode node) {
+        Optional<Defect> defect = find(defects, node);
+        node.imageMissing = missing.contains(node.running);
+        node.version = versions.getOrDefault(node.running, "");
+        node.behaviour =
+                node.crashesOn.test(node.running)
+                        ? Behaviour.CRASHES
+                        : find(behaviours, node).orElse(Behaviour.GOOD);
+        node.proposes = !defect.equals(Optional.of(Defect.NEVER_PROPOSES));
+        node.unschedulable =
+                node.unschedulableOn.test(node.running)
+                        || defect.equals(Optional.of(Defect.UNSCHEDULABLE));
+    }
+
+    private static <T> Optional<T> find(Map<Key, T> traits, FakeNode node) {
+        return Optional.ofNullable(traits.get(new Key(node.running, Optional.of(node.pool))))
+                .or(() -> Optional.ofNullable(traits.get(new Key(node.running, Optional.empty()))));
+    }
+}
