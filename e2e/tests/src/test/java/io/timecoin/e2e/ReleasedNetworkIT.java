@@ -87,6 +87,14 @@ class ReleasedNetworkIT {
                         88,
                         "be144439829fd2fa95de0053ed391ec4090e1403049248b28c29683c1e42d98d",
                         "487.4875",
+                        1),
+                new Stored(
+                        "38cdc2cb",
+                        "1.5.0",
+                        5,
+                        30,
+                        "f2017f2baaa7436e4123e13cb46861ee89c89b5af38a9155625212d5213ae338",
+                        "487.4875",
                         1));
     }
 

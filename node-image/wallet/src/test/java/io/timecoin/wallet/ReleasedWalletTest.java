@@ -72,7 +72,14 @@ class ReleasedWalletTest {
                         AddressBook.EMPTY,
                         List.of(
                                 order(
-                                        "c58530e2d505a558e5a233169bd36868dbe5f497d9b13e0480695acfa0029176"))));
+                                        "c58530e2d505a558e5a233169bd36868dbe5f497d9b13e0480695acfa0029176"))),
+                new Release(
+                        "wallet-38cdc2cb",
+                        List.of("TIME03uUDABUJTVi3rBZigLJKwZAMW1j5SAiay"),
+                        AddressBook.EMPTY,
+                        List.of(
+                                order(
+                                        "87eda9190b1d932df94868034436d10c68dd0da04b9052d5dee5854076c0e85e"))));
     }
 
     private static Order order(String txid) {

@@ -6,9 +6,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
-import io.timecoin.e2e.Timenet;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +40,7 @@ class OperatorRollbackIT {
     }
 
     @Test
-    void noMasternodeRestartsAndEveryVolumeStays(@TempDir Path folder) throws IOException {
+    void noMasternodeRestartsAndEveryVolumeStays(@TempDir Path folder) {
         CurrentRelease release = CurrentRelease.get();
         cluster.load(List.of(release.archive("time-operator")));
         OperatorReleases operator = new OperatorReleases(cluster, network);
@@ -51,11 +48,10 @@ class OperatorRollbackIT {
         SortedMap<String, String> pods = network.uids();
         List<String> volumes = volumes();
         assertThat(volumes).hasSize(4);
-        assertThat(owners()).containsOnly("StatefulSet");
+        awaitOwnedByNetwork();
 
         operator.upgrade(release);
-        Eventually.await(
-                "the network to own the volumes", () -> owners().equals(Set.of("TimeNetwork")));
+        assertThat(owners()).containsOnly("TimeNetwork");
         assertThat(network.uids()).isEqualTo(pods);
 
         // The command returns once the garbage collector has deleted all that the StatefulSet owns.
@@ -66,9 +62,6 @@ class OperatorRollbackIT {
         pods.put(network.pod("free-0"), network.uids().get(network.pod("free-0")));
 
         operator.rollBack();
-        Timenet timenet = Timenet.forClusters(folder);
-        timenet.shell("set -e\n" + network.shellSetUp() + commandAfterRollback(timenet))
-                .succeeded();
         network.kubectl("patch", "tnet", "testnet", "--type=json", "-p", retainAll());
         network.await("seen with Retain", network::isAboutSpec);
         Eventually.await("volumes without an owner", () -> owners().isEmpty());
@@ -82,11 +75,9 @@ class OperatorRollbackIT {
         assertThat(volumes()).isEqualTo(volumes);
     }
 
-    private static String commandAfterRollback(Timenet timenet) throws IOException {
-        return Files.readAllLines(timenet.page("upgrade.md")).stream()
-                .filter(line -> line.contains("ownerReferences"))
-                .findFirst()
-                .orElseThrow();
+    private void awaitOwnedByNetwork() {
+        Eventually.await(
+                "the network to own the volumes", () -> owners().equals(Set.of("TimeNetwork")));
     }
 
     private static String retainAll() {

@@ -87,10 +87,20 @@ class ReleasedNetworkTest {
                     88,
                     "be144439829fd2fa95de0053ed391ec4090e1403049248b28c29683c1e42d98d");
 
-    private static final Set<Release> WITH_ARCHIVE =
-            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0);
+    /** The same steps, with the mark {@code verified} in each backup. */
+    private static final Release WITH_VERIFIED_MARK =
+            new Release(
+                    "38cdc2cb",
+                    "/fixture",
+                    "snapshot",
+                    5,
+                    30,
+                    "f2017f2baaa7436e4123e13cb46861ee89c89b5af38a9155625212d5213ae338");
 
-    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-04T00:00:00Z");
+    private static final Set<Release> WITH_ARCHIVE =
+            Set.of(SEATED, WITH_LATEST, WITH_KNOWN_PEERS, OF_1_4_0, WITH_VERIFIED_MARK);
+
+    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-05T00:00:00Z");
 
     static Stream<Release> releases() {
         return Stream.of(
@@ -111,7 +121,8 @@ class ReleasedNetworkTest {
                 SEATED,
                 WITH_LATEST,
                 WITH_KNOWN_PEERS,
-                OF_1_4_0);
+                OF_1_4_0,
+                WITH_VERIFIED_MARK);
     }
 
     @TempDir private Path folder;
