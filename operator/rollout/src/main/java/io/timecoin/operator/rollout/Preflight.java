@@ -17,17 +17,21 @@ import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the new image check the settings of each changed or restarting pool before the first wave (rollout-reference.md, Preflight). The platform
  * runs the checks that the stored status asks for, and reports their results in its observation.
  */
 public final class Preflight {
-    /** Enough to pull an image; the check itself takes seconds. */
+    /** Enough for an autoscaler to add a host; the check itself takes seconds. A pull that masternodes need has {@code progressDeadline}. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private Preflight() {}
@@ -44,21 +48,29 @@ public final class Preflight {
                 .map(RolloutStatus::preflight);
     }
 
+    /**
+     * Whether a running preflight waits for a pull, which its message then describes. The platform must then retry a check that
+     * it loses or cannot start, and report it as {@link PreflightResult.Delayed}: a skip would stop a masternode for that image.
+     */
+    public static boolean awaitsPull(PreflightStatus running) {
+        return running.message() != null;
+    }
+
     /** Starts or continues the preflight. Leaves the next move open once the waves may begin. */
     static PartialDecision evaluate(ReconcileContext context) {
         return running(context.active())
                 .map(running -> evaluateResults(context, running))
                 .orElseGet(() ->
                         context.current().preflight() == null
-                                ? start(context)
+                                ? PartialDecision.of(context, RolloutState::suspendDeadline)
+                                        .then(Preflight::start)
                                 : PartialDecision.of(context));
     }
 
     /** Ends a running preflight without a verdict. */
     static PartialDecision skip(ReconcileContext context, String reason) {
         return running(context.active()).isPresent()
-                ? PartialDecision.of(
-                                context, state -> state.endPreflight(PreflightStep.SKIPPED, reason))
+                ? end(context, PreflightStep.SKIPPED, reason)
                         .emit(
                                 EventReason.PREFLIGHT_SKIPPED,
                                 "the rollout continues without a preflight: " + reason)
@@ -68,7 +80,7 @@ public final class Preflight {
     /** Forgets a running preflight, so that its checks end, and start again when the rollout continues. */
     static PartialDecision cancel(ReconcileContext context) {
         return running(context.active()).isPresent()
-                ? PartialDecision.of(context, RolloutState::forgetPreflight)
+                ? PartialDecision.of(context, state -> state.forgetPreflight().suspendDeadline())
                 : PartialDecision.of(context);
     }
 
@@ -79,6 +91,7 @@ public final class Preflight {
                         || context.stable().isEmpty()
                 ? PartialDecision.of(context)
                 : PartialDecision.of(context, state -> state.startPreflight(pools))
+                        .then(ProgressDeadline::start)
                         .waitFor(checkOf(pools));
     }
 
@@ -103,34 +116,88 @@ public final class Preflight {
         for (String pool : running.pools()) {
             switch (results.get(pool)) {
                 case null -> pending.add(pool);
-                case PreflightResult.Delayed _ -> pending.add(pool);
+                case PreflightResult.Pulling(Optional<String> error, _) when error.isPresent() ->
+                        skipped.add("pool " + pool + ": " + error.get());
+                case PreflightResult.Delayed _,
+                        PreflightResult.Pulling _,
+                        PreflightResult.Running _ ->
+                        pending.add(pool);
                 case PreflightResult.Passed() -> {}
                 case PreflightResult.Skipped(String reason) ->
                         skipped.add("pool " + pool + ": " + reason);
                 case PreflightResult.Failed(String message) -> {
-                    String failure = "pool " + pool + ": " + message;
-                    return PartialDecision.of(
-                                    context,
-                                    state -> state.endPreflight(PreflightStep.FAILED, failure))
-                            .to(new Move.Fail("preflight: " + failure));
+                    return fail(context, "pool " + pool + ": " + message);
                 }
             }
         }
 
-        if (!pending.isEmpty() && context.now().isBefore(running.since().plus(TIMEOUT))) {
-            return PartialDecision.of(context).waitFor(checkOf(pending));
+        Optional<String> pull = PreflightPull.awaited(context, running, results);
+        PartialDecision timed = startStage(context, running, pull);
+        if (pull.isPresent()) {
+            return timed.then(next -> awaitPull(next, pull.get()));
+        }
+        if (!pending.isEmpty() && !isTimedOut(timed.context(), running)) {
+            return timed.waitFor(checkOf(pending));
         }
         pending.forEach(pool -> skipped.add(timedOut(pool, results)));
         if (!skipped.isEmpty()) {
             return skip(context, skipped.getFirst());
         }
-        return PartialDecision.of(context, state -> state.endPreflight(PreflightStep.PASSED, null))
+        return end(context, PreflightStep.PASSED, null)
                 .emit(
                         EventReason.PREFLIGHT_PASSED,
                         "%s accepts the settings of %s"
                                 .formatted(
                                         context.target().image(),
                                         MessageText.abbreviate(running.pools())));
+    }
+
+    /**
+     * Records the awaited pull, and starts the deadline unless it is running. It starts again when a pull begins or ends, so that
+     * a late host does not shorten the pull, nor a slow pull the check.
+     */
+    private static PartialDecision startStage(
+            ReconcileContext context, PreflightStatus running, Optional<String> pull) {
+        boolean isNewStage = pull.isPresent() != awaitsPull(running);
+        return PartialDecision.of(
+                        context,
+                        state ->
+                                (isNewStage ? state.suspendDeadline() : state)
+                                        .endPreflight(PreflightStep.RUNNING, pull.orElse(null)))
+                .then(ProgressDeadline::start);
+    }
+
+    private static PartialDecision awaitPull(ReconcileContext context, String problem) {
+        return ProgressDeadline.isExpired(context)
+                ? fail(
+                        context,
+                        "%s; gave up after %s"
+                                .formatted(problem, MessageText.of(progressDeadline(context))))
+                : PartialDecision.of(context).waitFor(Obstacle.of("the image for " + problem));
+    }
+
+    /** The deadline tells how long the operator could act. An edit of {@code progressDeadline} distorts that, so the clock must agree. */
+    private static boolean isTimedOut(ReconcileContext context, PreflightStatus running) {
+        Instant started =
+                Objects.requireNonNull(context.current().deadlineAt())
+                        .minus(progressDeadline(context));
+        return Stream.of(started, running.since())
+                .noneMatch(start -> context.now().isBefore(start.plus(TIMEOUT)));
+    }
+
+    private static Duration progressDeadline(ReconcileContext context) {
+        return context.input().spec().rollout().progressDeadline().duration();
+    }
+
+    private static PartialDecision fail(ReconcileContext context, String failure) {
+        return end(context, PreflightStep.FAILED, failure)
+                .to(new Move.Fail("preflight: " + failure));
+    }
+
+    private static PartialDecision end(
+            ReconcileContext context, PreflightStep step, @Nullable String message) {
+        return PartialDecision.of(
+                context, state -> state.endPreflight(step, message).suspendDeadline());
     }
 
     private static String timedOut(String pool, Map<String, PreflightResult> results) {

@@ -51,6 +51,13 @@ final class JobOutcome {
                 : RepairStep.RUNNING;
     }
 
+    /** Whether Kubernetes ends a Job for its {@code activeDeadlineSeconds}. It sets {@code Failed} only once the Pods have stopped. */
+    static boolean isExpired(Job job) {
+        return Stream.of("FailureTarget", "Failed")
+                .flatMap(type -> condition(job, type).stream())
+                .anyMatch(failed -> "DeadlineExceeded".equals(failed.getReason()));
+    }
+
     private static Optional<JobCondition> condition(Job job, String type) {
         return Stream.ofNullable(job.getStatus())
                 .flatMap(status -> status.getConditions().stream())

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs the Jobs of the preflight that a rollout waits for. Whatever keeps a check from running skips it, so a preflight
- * never raises an incident.
+ * Runs the Jobs of the preflight that a rollout waits for. Whatever keeps a check from running skips it, or delays it while
+ * the rollout waits for a pull, so a preflight never raises an incident.
  *
  * @param revisions finds a stored revision by its ID
  */
@@ -47,56 +47,71 @@ public record PreflightChecks(
         }
     }
 
-    /** Starts the checks that the stored status waits for, and returns the results of those that have ended or are delayed, by pool. */
+    /** Starts the checks that the stored status waits for, and returns what is known of them, by pool. */
     public Map<String, PreflightResult> run(TimeNetworkStatus stored) {
-        return Attempt.runningIn(stored).map(this::run).orElse(Map.of());
+        boolean awaitsPull = Preflight.running(stored).filter(Preflight::awaitsPull).isPresent();
+        return Attempt.runningIn(stored).map(attempt -> run(attempt, awaitsPull)).orElse(Map.of());
     }
 
-    private Map<String, PreflightResult> run(Attempt attempt) {
+    private Map<String, PreflightResult> run(Attempt attempt, boolean awaitsPull) {
         Map<List<Job>, Optional<PreflightResult>> byJob = new HashMap<>();
         Map<String, PreflightResult> byPool = new HashMap<>();
         for (String pool : attempt.pools()) {
             jobs(attempt, pool)
-                    .map(jobs -> byJob.computeIfAbsent(jobs, this::run))
+                    .map(jobs -> byJob.computeIfAbsent(jobs, _ -> run(jobs, awaitsPull)))
                     .orElseGet(() ->
-                            skipped(
+                            notRun(
                                     "revision %s has no Pod template for this pool"
-                                            .formatted(attempt.revision())))
+                                            .formatted(attempt.revision()),
+                                    awaitsPull))
                     .ifPresent(result -> byPool.put(pool, result));
         }
         return byPool;
     }
 
     /** Runs the first of the Jobs whose Pod is not refused. */
-    private Optional<PreflightResult> run(List<Job> choices) {
+    private Optional<PreflightResult> run(List<Job> choices, boolean awaitsPull) {
         Job wanted = choices.getFirst();
         try {
             Optional<Job> live = applier.read(wanted);
             if (live.isPresent()) {
                 applier.requireOwned(live.get());
-                return resultOf(live.get(), choices.subList(1, choices.size()));
+                return resultOf(live.get(), choices.subList(1, choices.size()), awaitsPull);
             }
             applier.createOnce(wanted);
             return Optional.empty();
         } catch (IncidentException e) {
-            return skipped(e.incident().message());
+            return notRun(e.incident().message(), awaitsPull);
         } catch (KubernetesClientException e) {
-            return skipped(
+            return notRun(
                     "Job %s cannot be run: %s"
-                            .formatted(wanted.getMetadata().getName(), Applier.messageOf(e)));
+                            .formatted(wanted.getMetadata().getName(), Applier.messageOf(e)),
+                    awaitsPull);
         }
     }
 
-    private Optional<PreflightResult> resultOf(Job job, List<Job> fallbacks) {
+    /** Deletes a Job that has lost its Pod during a pull or has expired, so that the next reconcile creates it again. */
+    private Optional<PreflightResult> resultOf(Job job, List<Job> fallbacks, boolean awaitsPull) {
         List<Pod> pods = applier.podsOf(job);
+        boolean hasEnded = JobOutcome.step(job, pods) != RepairStep.RUNNING;
+        boolean isRetried = JobOutcome.isExpired(job) || (hasEnded && awaitsPull);
+        if (isRetried && pods.stream().allMatch(PreflightOutcome::isLost)) {
+            applier.delete(job);
+            return Optional.empty();
+        }
         if (!pods.isEmpty()) {
             return PreflightOutcome.of(pods.getFirst());
         }
-        String name = job.getMetadata().getName();
-        return JobOutcome.step(job, pods) == RepairStep.RUNNING
-                ? JobOutcome.refusal(applier, job)
-                        .flatMap(refusal -> fallbacks.isEmpty() ? skipped(refusal) : run(fallbacks))
-                : skipped("Job %s has ended, and its Pod is gone".formatted(name));
+        return hasEnded
+                ? notRun(
+                        "Job %s has ended, and its Pod is gone"
+                                .formatted(job.getMetadata().getName()),
+                        awaitsPull)
+                : JobOutcome.refusal(applier, job)
+                        .flatMap(refusal ->
+                                fallbacks.isEmpty()
+                                        ? notRun(refusal, awaitsPull)
+                                        : run(fallbacks, awaitsPull));
     }
 
     /** Deletes the Jobs of the preflight that {@code before} waited for, unless {@code next} still waits for it. */
@@ -125,7 +140,10 @@ public record PreflightChecks(
                                 .toList());
     }
 
-    private static Optional<PreflightResult> skipped(String reason) {
-        return Optional.of(new PreflightResult.Skipped(reason));
+    private static Optional<PreflightResult> notRun(String reason, boolean awaitsPull) {
+        return Optional.of(
+                awaitsPull
+                        ? new PreflightResult.Delayed(reason)
+                        : new PreflightResult.Skipped(reason));
     }
 }

@@ -20,10 +20,10 @@ final class PreflightJob {
     private static final Set<String> VOLUMES = Set.of(Names.SETTINGS_VOLUME, Names.TMP_VOLUME);
 
     /**
-     * Kubernetes ends the Job after this many seconds, and deletes it after as many again. That outlasts the rollout's
-     * wait for it, and only matters if the operator is not there to delete it.
+     * Kubernetes ends the Job this many seconds after the time that a pull may take, and deletes it after as many again. That
+     * only matters if the operator is not there to delete it.
      */
-    private static final int LIFETIME_SECONDS = 180;
+    private static final int MARGIN_SECONDS = 180;
 
     private PreflightJob() {}
 
@@ -57,8 +57,10 @@ final class PreflightJob {
                 .withMetadata(Metadata.owned(network, name))
                 .withNewSpec()
                 .withBackoffLimit(0)
-                .withActiveDeadlineSeconds((long) LIFETIME_SECONDS)
-                .withTtlSecondsAfterFinished(LIFETIME_SECONDS)
+                .withActiveDeadlineSeconds(
+                        network.getSpec().rollout().progressDeadline().duration().toSeconds()
+                                + MARGIN_SECONDS)
+                .withTtlSecondsAfterFinished(MARGIN_SECONDS)
                 .withTemplate(template)
                 .endSpec()
                 .build();

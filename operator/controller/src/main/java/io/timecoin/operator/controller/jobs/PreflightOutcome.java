@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.network.PreflightResult;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Judges a preflight by the node's container, because an injected sidecar keeps its Pod and Job from ending. */
@@ -25,25 +26,46 @@ final class PreflightOutcome {
     private static final Pattern BARE_BACK_OFF =
             Pattern.compile("Back-off pulling image \"[^\"]*\"");
 
+    /** The kubelet's reasons for a failed pull, which it retries. */
+    private static final Set<String> PULL_ERRORS =
+            Set.of(
+                    "ErrImagePull",
+                    "ImagePullBackOff",
+                    "ImageInspectError",
+                    "RegistryUnavailable",
+                    "SignatureValidationFailed");
+
     private PreflightOutcome() {}
 
-    /** Returns the result of the check in this Pod; empty while the Pod starts or runs. */
+    /** Whether a Pod was evicted, deleted or rejected before its check had started. */
+    static boolean isLost(Pod pod) {
+        return state(pod)
+                .map(ContainerState::getTerminated)
+                .map(ended -> "ContainerStatusUnknown".equals(ended.getReason()))
+                .orElseGet(() -> JobOutcome.isInPhase(pod, "Failed"));
+    }
+
+    private static Optional<ContainerState> state(Pod pod) {
+        return pod.getStatus().getContainerStatuses().stream()
+                .filter(container -> Names.CONTAINER.equals(container.getName()))
+                .findFirst()
+                .map(ContainerStatus::getState);
+    }
+
+    /** Returns how far the check in this Pod has come; empty until a host begins to start it. */
     static Optional<PreflightResult> of(Pod pod) {
-        Optional<ContainerState> state =
-                pod.getStatus().getContainerStatuses().stream()
-                        .filter(container -> Names.CONTAINER.equals(container.getName()))
-                        .findFirst()
-                        .map(ContainerStatus::getState);
+        Optional<ContainerState> state = state(pod);
         Optional<ContainerStateWaiting> waiting = state.map(ContainerState::getWaiting);
-        if (waiting.filter(known -> BARE_BACK_OFF.matcher(message(known)).matches()).isPresent()) {
-            return Optional.empty();
-        }
         return state.map(ContainerState::getTerminated)
                 .map(ended -> resultOf(pod, ended))
                 .or(() ->
                         waiting.filter(PreflightOutcome::lacksImage)
                                 .map(known -> notFound(pod, known)))
+                .or(() -> waiting.filter(_ -> !isLost(pod)).flatMap(known -> pull(pod, known)))
                 .or(() -> obstacle(pod).map(PreflightResult.Skipped::new))
+                .or(() ->
+                        state.map(ContainerState::getRunning)
+                                .map(_ -> new PreflightResult.Running()))
                 .or(() ->
                         PodScheduling.unschedulable(List.of(pod))
                                 .map(PreflightResult.Delayed::new));
@@ -54,6 +76,31 @@ final class PreflightOutcome {
                 ? new PreflightResult.Skipped("the check exceeded the pool's memory limit")
                 : ConfigCheck.resultOf(
                         ended.getExitCode(), TerminationMessage.of(pod, ended).orElse(""));
+    }
+
+    /** The kubelet reports a pull that is under way only as a container that is being created. */
+    private static Optional<PreflightResult> pull(Pod pod, ContainerStateWaiting waiting) {
+        String reason = String.valueOf(waiting.getReason());
+        boolean hasFailed = PULL_ERRORS.contains(reason);
+        boolean isCreating =
+                reason.equals("ContainerCreating")
+                        || (reason.equals("PodInitializing") && isInitialized(pod));
+        if (!hasFailed && !isCreating) {
+            return Optional.empty();
+        }
+        Optional<String> error =
+                hasFailed && !BARE_BACK_OFF.matcher(message(waiting)).matches()
+                        ? Optional.of(reason + ": " + message(waiting))
+                        : Optional.empty();
+        return Optional.of(
+                new PreflightResult.Pulling(
+                        error, "Always".equals(NodeJobs.node(pod.getSpec()).getImagePullPolicy())));
+    }
+
+    private static boolean isInitialized(Pod pod) {
+        return pod.getStatus().getConditions().stream()
+                .anyMatch(one ->
+                        "Initialized".equals(one.getType()) && "True".equals(one.getStatus()));
     }
 
     private static boolean lacksImage(ContainerStateWaiting waiting) {

@@ -15,12 +15,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Simulates the Job controller and the kubelet for preflight Jobs. A check passes at once, unless its image has "missing" in its name or a
- * variable has the value {@link #TYPO}. No Job ever ends, as if a sidecar had been injected.
+ * Simulates the Job controller and the kubelet for preflight Jobs. A check passes at once, unless a variable has the value {@link #TYPO}, its
+ * pull secret is {@link #REVOKED}, or its image has "missing" in its name and may not be pulled. No Job ever ends, as if a sidecar had been injected.
  */
 final class PreflightController {
     /** A value that the node refuses for any setting. */
     static final String TYPO = "mistyped";
+
+    /** The name of a pull secret that the registry refuses. */
+    static final String REVOKED = "revoked";
 
     private final KubernetesClient client;
     private final Watches watches;
@@ -71,7 +74,7 @@ final class PreflightController {
     }
 
     private static PodStatus status(Pod pod) {
-        ContainerState state = state(pod.getSpec().getContainers().getFirst());
+        ContainerState state = state(pod);
         return new PodStatusBuilder()
                 .withPhase(state.getWaiting() == null ? "Running" : "Pending")
                 .addNewContainerStatus()
@@ -85,16 +88,18 @@ final class PreflightController {
                 .build();
     }
 
-    /** A registry that denies access leaves open whether it has the image. */
-    private static ContainerState state(Container check) {
-        if (check.getImage().contains("missing")) {
-            return "Never".equals(check.getImagePullPolicy())
-                    ? new ContainerStateBuilder()
-                            .withNewWaiting("it is not present", "ErrImageNeverPull")
-                            .build()
-                    : new ContainerStateBuilder()
-                            .withNewWaiting("pull access denied", "ErrImagePull")
-                            .build();
+    private static ContainerState state(Pod pod) {
+        Container check = pod.getSpec().getContainers().getFirst();
+        if (check.getImage().contains("missing") && "Never".equals(check.getImagePullPolicy())) {
+            return new ContainerStateBuilder()
+                    .withNewWaiting("it is not present", "ErrImageNeverPull")
+                    .build();
+        }
+        if (pod.getSpec().getImagePullSecrets().stream()
+                .anyMatch(secret -> REVOKED.equals(secret.getName()))) {
+            return new ContainerStateBuilder()
+                    .withNewWaiting("pull access denied", "ErrImagePull")
+                    .build();
         }
         String place =
                 check.getEnv().stream()

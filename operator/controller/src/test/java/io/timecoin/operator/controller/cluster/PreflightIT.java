@@ -50,9 +50,37 @@ class PreflightIT {
                 "image missing:1.1.0 is not found");
     }
 
-    private void assertRefused(String yaml, String... message) {
+    @Test
+    @Order(2)
+    void aDeniedPullFailsAtTheDeadlineAndRestartsNoPod() {
         List<String> before = cluster.podIds();
+        String yaml =
+                TestCluster.YAML
+                        .replace(
+                                "time-node:1.0.0",
+                                "time-node:1.1.0\n  imagePullSecrets: [{name: %s}]"
+                                        .formatted(PreflightController.REVOKED))
+                        .replace("progressDeadline: 1m", "progressDeadline: 10s");
 
+        cluster.apply(yaml, Behaviour.GOOD);
+        cluster.await(
+                "waiting for the pull",
+                status ->
+                        status.rollout() != null
+                                && String.valueOf(status.rollout().waitingFor())
+                                        .contains("pull access denied"));
+
+        assertRefused(
+                before,
+                yaml,
+                "the pull of time-node:1.1.0 failed: ErrImagePull: pull access denied");
+    }
+
+    private void assertRefused(String yaml, String... message) {
+        assertRefused(cluster.podIds(), yaml, message);
+    }
+
+    private void assertRefused(List<String> before, String yaml, String... message) {
         assertThat(preflightOf(yaml).step()).isEqualTo(PreflightStep.FAILED);
 
         assertThat(cluster.awaitCondition("Stalled", "RolledBack").getMessage()).contains(message);

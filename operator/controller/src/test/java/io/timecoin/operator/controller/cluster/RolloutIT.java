@@ -100,7 +100,7 @@ class RolloutIT {
     }
 
     @Test
-    void deniedImagePullSkipsThePreflightAndRollsBack(ApiServer.Running server) {
+    void anImageThatOnlyThePreflightsHostCanPullIsRolledBack(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
 
@@ -112,7 +112,7 @@ class RolloutIT {
 
             assertThat(status.version()).isEqualTo("1.0.0");
             assertThat(images(cluster)).containsOnly("time-node:1.0.0");
-            cluster.awaitEvents("PreflightSkipped", "RolloutFailed", "RolledBack");
+            cluster.awaitEvents("PreflightPassed", "RolloutFailed", "RolledBack");
         }
     }
 

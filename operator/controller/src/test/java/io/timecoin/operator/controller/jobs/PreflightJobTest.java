@@ -89,6 +89,13 @@ class PreflightJobTest {
     }
 
     @Test
+    void itOutlastsAPullThatTakesTheWholeDeadline() {
+        assertThat(job("gold", "first").getSpec().getActiveDeadlineSeconds())
+                .isGreaterThan(
+                        network.getSpec().rollout().progressDeadline().duration().toSeconds());
+    }
+
+    @Test
     void theLongestNetworkNameStillGivesAValidJobName() {
         assertThat(new Names("n".repeat(48)).preflightJob("f".repeat(64))).hasSize(63);
     }

@@ -1,5 +1,7 @@
 package io.timecoin.operator.rollout.network;
 
+import java.util.Optional;
+
 /** The result of checking one pool's settings with the image of a rollout. */
 public sealed interface PreflightResult {
     /** The image accepts the settings. */
@@ -25,4 +27,16 @@ public sealed interface PreflightResult {
      * @param reason one line, which explains the skip if the preflight times out
      */
     record Delayed(String reason) implements PreflightResult {}
+
+    /**
+     * The check has a host, which does not have the image yet, and keeps trying to pull it.
+     *
+     * @param error why the last attempt failed, in one line; empty during an attempt, or if the host does not say
+     * @param isPulledAtEveryStart whether a masternode needs the registry even on a host that has the image
+     */
+    record Pulling(Optional<String> error, boolean isPulledAtEveryStart)
+            implements PreflightResult {}
+
+    /** The host has the image, and the check has started. */
+    record Running() implements PreflightResult {}
 }

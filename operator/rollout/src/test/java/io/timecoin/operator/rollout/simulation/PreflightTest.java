@@ -3,14 +3,19 @@ package io.timecoin.operator.rollout.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.PreflightStatus;
+import io.timecoin.crds.v1alpha1.status.PreflightStep;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The check of the image and the settings before the first wave. */
 class PreflightTest {
@@ -19,6 +24,10 @@ class PreflightTest {
     private static final PreflightResult REFUSED =
             new PreflightResult.Failed("p2p.encryption: no such value");
     private static final PreflightResult NO_HOST = new PreflightResult.Delayed("Insufficient cpu");
+    private static final PreflightResult DENIED =
+            new PreflightResult.Pulling(Optional.of("access denied"), false);
+    private static final PreflightResult PULLING =
+            new PreflightResult.Pulling(Optional.empty(), false);
 
     @Test
     void aRefusedSettingEndsTheRolloutAtOnceWithNoRestart() {
@@ -90,6 +99,142 @@ class PreflightTest {
                 .singleElement()
                 .asString()
                 .endsWith("pool free: no result within 2m0s: Insufficient cpu");
+    }
+
+    @Test
+    void aFailingPullIsShownAndRetriedUntilTheDeadlineAndStopsNoMasternode() {
+        Scenario scenario = checkedBy(Optional.of(DENIED));
+
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(590));
+        assertThat(scenario.rollout().waitingFor())
+                .endsWith("the pull of time-node:1.1.0 failed: access denied");
+
+        scenario.run(Duration.ofSeconds(20));
+        assertFailedWithoutRestart(scenario, "failed: access denied; gave up after 10m0s");
+    }
+
+    @Test
+    void aHangingPullFailsAtTheDeadline() {
+        Scenario scenario = checkedBy(Optional.of(PULLING));
+
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(610));
+
+        assertFailedWithoutRestart(scenario, "the pull of time-node:1.1.0 has not finished");
+    }
+
+    @Test
+    void theErrorOfAPullOutlastsFurtherAttemptsAndALostCheck() {
+        Scenario scenario = checkedBy(Optional.of(DENIED));
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(70));
+
+        runWith(scenario, Optional.of(PULLING), Duration.ofMinutes(3));
+        runWith(scenario, Optional.empty(), Duration.ofMinutes(3));
+        runWith(scenario, Optional.of(NO_HOST), Duration.ofMinutes(3));
+
+        assertFailedWithoutRestart(scenario, "access denied");
+    }
+
+    @Test
+    void aPoolThatPassesOrIsSkippedDoesNotEndThePullOfAnother() {
+        Scenario scenario = checkedBy(Optional.empty());
+        Map<String, PreflightResult> others =
+                Map.of(
+                        "gold",
+                        new PreflightResult.Passed(),
+                        "silver",
+                        new PreflightResult.Skipped("exceeded quota"));
+        scenario.operator.runPreflights(pool -> Optional.of(others.getOrDefault(pool, DENIED)));
+
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(610));
+
+        assertFailedWithoutRestart(scenario, "access denied");
+    }
+
+    @Test
+    void theCheckAfterASlowPullGetsItsOwnTime() {
+        Scenario scenario = checkedBy(Optional.of(DENIED));
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofMinutes(9));
+
+        runWith(scenario, Optional.of(new PreflightResult.Running()), Duration.ofSeconds(110));
+        scenario.operator.runPreflights(_ -> Optional.of(new PreflightResult.Passed()));
+        scenario.runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_PASSED)).hasSize(1);
+    }
+
+    @Test
+    void aCheckThatHangsAfterItsPullIsSkipped() {
+        Scenario scenario = checkedBy(Optional.of(PULLING));
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(10));
+
+        runWith(scenario, Optional.of(new PreflightResult.Running()), Duration.ofSeconds(130));
+
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED))
+                .singleElement()
+                .asString()
+                .contains("no result within 2m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPauseSpendsNeitherTheTimeOfAPullNorThatOfACheck(boolean isPulling) {
+        Scenario scenario = checkedBy(Optional.of(isPulling ? DENIED : NO_HOST));
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(10));
+
+        scenario.edit(tree -> tree.withObject("/rollout").put("paused", true))
+                .run(Duration.ofMinutes(11));
+        scenario.edit(tree -> tree.withObject("/rollout").put("paused", false))
+                .run(Duration.ofMinutes(1));
+
+        assertThat(scenario.rollout().preflight())
+                .extracting(PreflightStatus::step)
+                .isEqualTo(PreflightStep.RUNNING);
+    }
+
+    @Test
+    void aLongerDeadlineDoesNotEndACheckEarly() {
+        Scenario scenario = checkedBy(Optional.of(NO_HOST));
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofSeconds(10));
+
+        scenario.edit(tree -> tree.withObject("/rollout").put("progressDeadline", "1h"))
+                .run(Duration.ofMinutes(1));
+
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED)).isEmpty();
+    }
+
+    @Test
+    void aFailingPullOfAnImageThatTheHostsHaveIsSkipped() {
+        Scenario scenario = checkedBy(Optional.of(DENIED));
+
+        mistype(scenario).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.eventMessages(EventReason.PREFLIGHT_SKIPPED))
+                .singleElement()
+                .asString()
+                .endsWith("pool free: access denied");
+    }
+
+    @Test
+    void anUnchangedImageThatIsPulledAtEveryStartMustBePulled() {
+        Scenario scenario =
+                checkedBy(
+                        Optional.of(
+                                new PreflightResult.Pulling(Optional.of("access denied"), true)));
+
+        mistype(scenario).run(Duration.ofSeconds(610));
+
+        assertFailedWithoutRestart(scenario, "access denied");
+    }
+
+    @Test
+    void anUnchangedImageMustBePulledWithOtherCredentials() {
+        Scenario scenario = Scenario.running(FOUR);
+        scenario.operator.runPreflights(_ -> Optional.of(DENIED));
+
+        scenario.edit(tree -> tree.withArray("/imagePullSecrets").addObject().put("name", "other"))
+                .run(Duration.ofSeconds(610));
+
+        assertFailedWithoutRestart(scenario, "access denied");
     }
 
     @Test
@@ -183,6 +328,18 @@ class PreflightTest {
         Scenario scenario = Scenario.running(FOUR).comparingTemplates();
         scenario.operator.runPreflights(_ -> result);
         return scenario;
+    }
+
+    private static void runWith(
+            Scenario scenario, Optional<PreflightResult> result, Duration time) {
+        scenario.operator.runPreflights(_ -> result);
+        scenario.run(time);
+    }
+
+    private static void assertFailedWithoutRestart(Scenario scenario, String error) {
+        assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(scenario.rollout().failure()).startsWith("preflight: ").contains(error);
+        assertThat(scenario.network.names()).allMatch(name -> scenario.network.starts(name) == 1);
     }
 
     private static Scenario mistype(Scenario scenario) {
