@@ -19,6 +19,7 @@ import io.timecoin.operator.controller.jobs.PreflightChecks;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.Informers;
 import io.timecoin.operator.controller.observe.RestartRequest;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.ObservedStatus;
@@ -89,7 +90,7 @@ final class Reconciliation {
         this.network = reading.network();
         this.specProblem = reading.problem();
         this.operator = operator;
-        this.cluster = new ClusterView(network, context);
+        this.cluster = new Informers(context, network.getMetadata().getNamespace()).view(network);
         this.client = context.getClient();
         this.applier = new Applier(client, network, operator.caches().settled());
         this.status = publisher.status();

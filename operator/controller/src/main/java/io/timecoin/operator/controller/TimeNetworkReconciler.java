@@ -1,6 +1,7 @@
 package io.timecoin.operator.controller;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -14,6 +15,7 @@ import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.Informers;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
@@ -23,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The operator's entry point. The Java Operator SDK calls it when a TimeNetwork or one of its objects changes, and
@@ -30,6 +34,8 @@ import java.util.stream.Collectors;
  *
  * <p>If a reconcile throws, the error is shown in the network's status, and the reconcile is retried with exponential
  * backoff of up to 30 seconds. There is no limit on retries, because an outage of the API server can last any time.
+ *
+ * <p>A reconcile whose {@link Informers} have stopped is abandoned, and reports nothing.
  *
  * <p>No finalizer is needed: owner references delete everything that must go with a network.
  */
@@ -40,6 +46,8 @@ import java.util.stream.Collectors;
         intervalMultiplier = 2,
         maxInterval = 30_000)
 public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
+    private static final Logger LOG = LoggerFactory.getLogger(TimeNetworkReconciler.class);
+
     private final OperatorContext operator;
 
     TimeNetworkReconciler(OperatorContext operator) {
@@ -58,6 +66,16 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
                             : reportWithoutSpec(reading, publisher);
             return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(delay);
         } catch (RuntimeException e) {
+            ObjectMeta network = stored.getMetadata();
+            if (!new Informers(context, network.getNamespace()).areRunning()) {
+                LOG.info(
+                        "the reconcile of {}/{} is abandoned, because the operator is stopping or has stopped watching that namespace: {}",
+                        network.getNamespace(),
+                        network.getName(),
+                        e.toString());
+                return UpdateControl.<StoredNetwork>noUpdate()
+                        .rescheduleAfter(RequeueDelays.INCIDENT);
+            }
             try {
                 publisher.reportFailure(e);
             } catch (RuntimeException alsoFailed) {

@@ -3,9 +3,12 @@ package io.timecoin.operator.controller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
+import io.javaoperatorsdk.operator.processing.Controller;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import io.timecoin.operator.controller.metrics.OperatorMetrics;
 import io.timecoin.operator.controller.metrics.ReconcileMetrics;
+import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Hosts;
 import io.timecoin.operator.controller.observe.NodeAddresses;
 import io.timecoin.operator.controller.observe.Observer;
@@ -14,6 +17,7 @@ import io.timecoin.operator.platform.NodeClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** The operator as it runs in its image, but for one namespace and without Quarkus. */
 public final class RunningOperator implements AutoCloseable {
@@ -61,6 +65,28 @@ public final class RunningOperator implements AutoCloseable {
     /** The number of failed reconciles. */
     public static long failures(MeterRegistry registry) {
         return registry.timer(ReconcileMetrics.TIMER, "outcome", "failure").count();
+    }
+
+    /** The number of reconciles that have ended. */
+    public static long reconciles(MeterRegistry registry) {
+        return registry.find(ReconcileMetrics.TIMER).timers().stream()
+                .mapToLong(Timer::count)
+                .sum();
+    }
+
+    /** Does what a stop does first, and leaves the reconciles running. */
+    public void stopInformers() {
+        ClusterView.KINDS.forEach(
+                kind -> controller().getEventSourceManager().getEventSourceFor(kind).stop());
+    }
+
+    /** Watches this namespace instead. */
+    public void watch(String namespace) {
+        controller().changeNamespaces(Set.of(namespace));
+    }
+
+    private Controller<?> controller() {
+        return (Controller<?>) operator.getRegisteredControllers().iterator().next();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations.Options;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.controller.observe.Informers;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -39,8 +40,10 @@ public final class StatusWriter {
      * Stores the status, if the network is still at the resource version that was read.
      *
      * @return false on a conflict, or if the network was deleted; decisions based on the old status are then void
+     * @throws IllegalStateException if the operator has stopped watching the network, so that its observations are void
      */
     public boolean store(TimeNetworkStatus status) {
+        new Informers(context, metadata.getNamespace()).requireRunning();
         StoredNetwork patch =
                 StoredNetwork.withStatus(
                         new ObjectMetaBuilder()

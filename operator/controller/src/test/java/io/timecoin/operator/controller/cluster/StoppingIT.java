@@ -1,0 +1,93 @@
+package io.timecoin.operator.controller.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.timecoin.operator.controller.RunningOperator;
+import io.timecoin.operator.rollout.simulation.Behaviour;
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** An operator whose informers have stopped writes nothing, because its caches are empty and its requests are interrupted. */
+@ExtendWith(ApiServer.class)
+class StoppingIT {
+    private final Requests requests = new Requests();
+    private final MeterRegistry registry = new SimpleMeterRegistry();
+    private final CompletableFuture<Void> polling = new CompletableFuture<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+    @AutoClose private TestCluster cluster;
+
+    @BeforeEach
+    void bootstrap(ApiServer.Running server) {
+        cluster = new TestCluster(server);
+        cluster.bootstrap();
+        cluster.awaitIdle();
+        cluster.stopOperator();
+    }
+
+    @Test
+    void neitherTheRunningReconcileNorALaterOneWritesAfterAStop(ApiServer.Running server) {
+        try (RunningOperator operator = start(server)) {
+            duringAPoll(operator, RunningOperator::stopInformers);
+            long ended = RunningOperator.reconciles(registry);
+
+            cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
+            awaitMoreReconcilesThan(ended);
+
+            assertThat(requests.writes()).isEmpty();
+            assertThat(RunningOperator.failures(registry)).isZero();
+        }
+    }
+
+    @Test
+    void aReconcileWritesNothingOnceItsNamespaceIsNotWatched(ApiServer.Running server) {
+        try (RunningOperator operator = start(server)) {
+            duringAPoll(operator, running -> running.watch("default"));
+
+            assertThat(requests.writes()).isEmpty();
+        }
+    }
+
+    private RunningOperator start(ApiServer.Running server) {
+        return new RunningOperator(
+                server.client(requests),
+                cluster.namespace(),
+                this::interruptedPoll,
+                registry,
+                Optional.empty());
+    }
+
+    /** Holds the poll until the informers have stopped, and then lets it fail. */
+    private Optional<URI> interruptedPoll(Pod pod, int port) {
+        polling.complete(null);
+        stopped.join();
+        return Optional.empty();
+    }
+
+    /** Stops the informers while a reconcile polls the nodes, and waits for the end of that reconcile. */
+    private void duringAPoll(RunningOperator operator, Consumer<RunningOperator> stop) {
+        long ended;
+        try {
+            cluster.awaitTrue("polled", polling::isDone);
+            ended = RunningOperator.reconciles(registry);
+            stop.accept(operator);
+            requests.forget();
+        } finally {
+            stopped.complete(null);
+        }
+        awaitMoreReconcilesThan(ended);
+    }
+
+    private void awaitMoreReconcilesThan(long ended) {
+        cluster.awaitTrue("reconciled", () -> RunningOperator.reconciles(registry) > ended);
+    }
+}
