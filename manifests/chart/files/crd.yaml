@@ -1839,7 +1839,8 @@ spec:
                             default: Auto
                             description: 'When to require new blocks. Auto: after
                               every wave if the block interval is at most one minute,
-                              otherwise after the last wave.'
+                              otherwise until a voter with the change has signed a
+                              block, and after the last wave.'
                             enum:
                             - Auto
                             - EveryWave
@@ -2741,8 +2742,8 @@ spec:
                     format: date-time
                     type: string
                   excused:
-                    description: Masternodes that were already down when the rollout
-                      started on a live network. They are not gated.
+                    description: Masternodes that are down for a cause other than
+                      the change. They are not gated until they are live on it.
                     items:
                       type: string
                     type: array
@@ -2807,8 +2808,8 @@ spec:
                     description: Image of the revision.
                     type: string
                   lostMasternodes:
-                    description: Excused masternodes whose Pod or host went away during
-                      the rollout. They keep the stable revision until the last wave.
+                    description: Excused masternodes whose Pod or host is away. They
+                      keep the stable revision until the last wave.
                     items:
                       type: string
                     type: array
@@ -2831,7 +2832,8 @@ spec:
                       wave.
                     properties:
                       message:
-                        description: Why it failed or was skipped.
+                        description: Why it failed or was skipped, or the pull that
+                          it waits for.
                         type: string
                       pools:
                         description: Pools whose settings are checked.
@@ -2858,6 +2860,60 @@ spec:
                     - since
                     - step
                     type: object
+                  proof:
+                    description: What the rollout has yet to prove. Operators before
+                      1.6.0 do not set it, and the waves that they have passed count
+                      as proof.
+                    properties:
+                      downOnStable:
+                        description: Masternodes that were down when the rollout began,
+                          and have not been live on the stable revision since. A rollback
+                          does not wait for them.
+                        items:
+                          type: string
+                        type: array
+                      firstBlock:
+                        description: Height at which a voter with the change was first
+                          seen to have signed a block. That block counts towards minAdvance
+                          in the final gate.
+                        type: integer
+                      paymentsWereStopped:
+                        description: True if masternodes answered when the rollout
+                          began, and none of them approved payments.
+                        type: boolean
+                      seatsChangedAt:
+                        description: Height at which the number of voters last changed
+                          during the rollout. Only later blocks prove a change.
+                        type: integer
+                      unproven:
+                        description: Masternodes that were given the change, and have
+                          yet to pass the gates while live or to show a signed block.
+                          Waves count such voters as down.
+                        items:
+                          type: string
+                        type: array
+                    type: object
+                  rebuilds:
+                    description: The rebuilds for which the deadline waits, or has
+                      waited; one for each masternode.
+                    items:
+                      properties:
+                        finished:
+                          description: Whether the node has finished its start since.
+                          type: boolean
+                        masternode:
+                          description: Name of the masternode.
+                          type: string
+                        progress:
+                          additionalProperties:
+                            type: integer
+                          description: Highest percentage that the node has reported
+                            for each step.
+                          type: object
+                      required:
+                      - masternode
+                      type: object
+                    type: array
                   restartRequest:
                     description: Hash of the restart requests, as of kubectl rollout
                       restart or Reloader, that this rollout covers.
@@ -2909,6 +2965,30 @@ spec:
                   summary:
                     description: Summary of the rollout, such as wave 2/4.
                     type: string
+                  timers:
+                    description: The times from which the rollout measures its limits.
+                    properties:
+                      blockedSince:
+                        description: Since when the waves have been blocked by an
+                          excused voter that stays down on the change.
+                        format: date-time
+                        type: string
+                      deadlineSince:
+                        description: When the running deadline began.
+                        format: date-time
+                        type: string
+                      decidedAt:
+                        description: A recent reconcile, recorded while a limit is
+                          running. A longer gap after it does not count towards that
+                          limit.
+                        format: date-time
+                        type: string
+                      quorumSince:
+                        description: Since when the network's own live voters have
+                          been a quorum without interruption.
+                        format: date-time
+                        type: string
+                    type: object
                   upgrading:
                     description: Masternodes of the current wave. Only these are replaced.
                     items:

@@ -13,7 +13,7 @@ import io.timecoin.crds.v1alpha1.Defaults;
 @ApiBlock
 public record BlockGateSpec(
         @JsonPropertyDescription(
-                        "When to require new blocks. Auto: after every wave if the block interval is at most one minute, otherwise after the last wave.")
+                        "When to require new blocks. Auto: after every wave if the block interval is at most one minute, otherwise until a voter with the change has signed a block, and after the last wave.")
                 @Default("Auto")
                 BlockGateTiming when,
         @JsonPropertyDescription(

@@ -19,7 +19,8 @@ public record PreflightStatus(
                 @SchemaFrom(type = String.class)
                 @Required
                 Instant since,
-        @JsonPropertyDescription("Why it failed or was skipped.") @Nullable String message,
+        @JsonPropertyDescription("Why it failed or was skipped, or the pull that it waits for.")
+                @Nullable String message,
         @JsonPropertyDescription(
                         "The stable revision, if it is checked for a restart that was requested after the rollout's revision had failed.")
                 @Nullable String revision) {

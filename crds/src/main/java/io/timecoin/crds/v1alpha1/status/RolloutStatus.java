@@ -25,7 +25,7 @@ public record RolloutStatus(
         @JsonPropertyDescription("Masternodes of the current wave. Only these are replaced.")
                 List<String> upgrading,
         @JsonPropertyDescription(
-                        "Masternodes that were already down when the rollout started on a live network. They are not gated.")
+                        "Masternodes that are down for a cause other than the change. They are not gated until they are live on it.")
                 List<String> excused,
         @JsonPropertyDescription("What the rollout is waiting for.") @Nullable String waitingFor,
         @JsonPropertyDescription("Number of consecutive gate samples that passed.") int passes,
@@ -79,14 +79,22 @@ public record RolloutStatus(
         @JsonPropertyDescription("Masternodes that the rollout is waiting for.")
                 List<String> awaitedMasternodes,
         @JsonPropertyDescription(
-                        "Excused masternodes whose Pod or host went away during the rollout. They keep the stable revision until the last wave.")
+                        "Excused masternodes whose Pod or host is away. They keep the stable revision until the last wave.")
                 List<String> lostMasternodes,
         @JsonPropertyDescription(
                         "Hash of the restart requests, as of kubectl rollout restart or Reloader, that this rollout covers.")
                 @Nullable String restartRequest,
         @JsonPropertyDescription(
                         "True after an abort if a request that restartRequest does not cover is new. Operators before 1.5.0 ignored such requests, and do not set it.")
-                @Nullable Boolean servesRestarts) {
+                @Nullable Boolean servesRestarts,
+        @JsonPropertyDescription(
+                        "What the rollout has yet to prove. Operators before 1.6.0 do not set it, and the waves that they have passed count as proof.")
+                @Nullable ProofStatus proof,
+        @JsonPropertyDescription("The times from which the rollout measures its limits.")
+                @Nullable RolloutTimers timers,
+        @JsonPropertyDescription(
+                        "The rebuilds for which the deadline waits, or has waited; one for each masternode.")
+                List<RebuildStatus> rebuilds) {
 
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
@@ -101,6 +109,90 @@ public record RolloutStatus(
         awaitedMasternodes =
                 awaitedMasternodes == null ? List.of() : List.copyOf(awaitedMasternodes);
         lostMasternodes = lostMasternodes == null ? List.of() : List.copyOf(lostMasternodes);
+        rebuilds = rebuilds == null ? List.of() : List.copyOf(rebuilds);
+    }
+
+    /**
+     * A rollout as operators before 1.6.0 record it.
+     *
+     * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
+     */
+    @Deprecated(since = "1.6.0")
+    public RolloutStatus(
+            String revision,
+            String image,
+            @Nullable String from,
+            @Nullable RolloutStrategy strategy,
+            RolloutStep step,
+            int wave,
+            int waves,
+            List<String> upgrading,
+            List<String> excused,
+            @Nullable String waitingFor,
+            int passes,
+            @Nullable Instant sampledAt,
+            @Nullable GateBaseline baseline,
+            long missedSlots,
+            @Nullable String failure,
+            Instant startedAt,
+            @Nullable Instant waveStartedAt,
+            @Nullable Instant deadlineAt,
+            @Nullable Instant pausedAt,
+            @Nullable Instant completedAt,
+            @Nullable Instant finalizedAt,
+            @Nullable String summary,
+            List<GateStatus> gates,
+            @Nullable HoldStatus hold,
+            @Nullable String stalePromotion,
+            List<String> changes,
+            @Nullable PreflightStatus preflight,
+            boolean onHaltedChain,
+            @Nullable Instant abortedAt,
+            @Nullable String staleAbort,
+            List<String> failedMasternodes,
+            List<String> awaitedMasternodes,
+            List<String> lostMasternodes,
+            @Nullable String restartRequest,
+            @Nullable Boolean servesRestarts) {
+        this(
+                revision,
+                image,
+                from,
+                strategy,
+                step,
+                wave,
+                waves,
+                upgrading,
+                excused,
+                waitingFor,
+                passes,
+                sampledAt,
+                baseline,
+                missedSlots,
+                failure,
+                startedAt,
+                waveStartedAt,
+                deadlineAt,
+                pausedAt,
+                completedAt,
+                finalizedAt,
+                summary,
+                gates,
+                hold,
+                stalePromotion,
+                changes,
+                preflight,
+                onHaltedChain,
+                abortedAt,
+                staleAbort,
+                failedMasternodes,
+                awaitedMasternodes,
+                lostMasternodes,
+                restartRequest,
+                servesRestarts,
+                null,
+                null,
+                List.of());
     }
 
     /**
@@ -421,7 +513,10 @@ public record RolloutStatus(
                 .awaitedMasternodes(awaitedMasternodes)
                 .lostMasternodes(lostMasternodes)
                 .restartRequest(restartRequest)
-                .servesRestarts(servesRestarts);
+                .servesRestarts(servesRestarts)
+                .proof(proof)
+                .timers(timers)
+                .rebuilds(rebuilds);
     }
 
     /** Builds a {@link RolloutStatus}. */
@@ -461,6 +556,9 @@ public record RolloutStatus(
         private List<String> lostMasternodes = List.of();
         private @Nullable String restartRequest;
         private @Nullable Boolean servesRestarts;
+        private @Nullable ProofStatus proof;
+        private @Nullable RolloutTimers timers;
+        private List<RebuildStatus> rebuilds = List.of();
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -629,6 +727,21 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder proof(@Nullable ProofStatus proof) {
+            this.proof = proof;
+            return this;
+        }
+
+        public Builder timers(@Nullable RolloutTimers timers) {
+            this.timers = timers;
+            return this;
+        }
+
+        public Builder rebuilds(List<RebuildStatus> rebuilds) {
+            this.rebuilds = rebuilds;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -665,7 +778,10 @@ public record RolloutStatus(
                     awaitedMasternodes,
                     lostMasternodes,
                     restartRequest,
-                    servesRestarts);
+                    servesRestarts,
+                    proof,
+                    timers,
+                    rebuilds);
         }
     }
 }

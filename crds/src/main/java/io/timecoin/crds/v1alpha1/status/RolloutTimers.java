@@ -1,0 +1,38 @@
+package io.timecoin.crds.v1alpha1.status;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.timecoin.crds.v1alpha1.ApiBlock;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The times from which a rollout in progress measures its limits. */
+@ApiBlock
+public record RolloutTimers(
+        @JsonPropertyDescription(
+                        "A recent reconcile, recorded while a limit is running. A longer gap after it does not count towards that limit.")
+                @SchemaFrom(type = String.class)
+                @Nullable Instant decidedAt,
+        @JsonPropertyDescription("When the running deadline began.")
+                @SchemaFrom(type = String.class)
+                @Nullable Instant deadlineSince,
+        @JsonPropertyDescription(
+                        "Since when the network's own live voters have been a quorum without interruption.")
+                @SchemaFrom(type = String.class)
+                @Nullable Instant quorumSince,
+        @JsonPropertyDescription(
+                        "Since when the waves have been blocked by an excused voter that stays down on the change.")
+                @SchemaFrom(type = String.class)
+                @Nullable Instant blockedSince) {
+
+    /** No timer is running. */
+    public static final RolloutTimers NONE = new RolloutTimers(null, null, null, null);
+
+    public RolloutTimers withDeadlineSince(@Nullable Instant time) {
+        return new RolloutTimers(decidedAt, time, quorumSince, blockedSince);
+    }
+
+    public RolloutTimers withBlockedSince(@Nullable Instant time) {
+        return new RolloutTimers(decidedAt, deadlineSince, quorumSince, time);
+    }
+}
