@@ -25,6 +25,8 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
     /** Those of a rollout in progress, before each evaluation of its phase. They may end or fail it. */
     static PartialDecision during(ReconcileContext context) {
         return LostMasternodes.update(context)
+                .then(Proofs::update)
+                .then(Rebuilds::update)
                 .then(HaltedUpgrade::evaluate)
                 .then(RevisionFaults::find);
     }
@@ -38,7 +40,9 @@ record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, Parti
                 rollout.act(recreations(rollout))
                         .followedBy(scaling.step())
                         .act(HibernationPlanner.terminations(context, hibernated))
-                        .followedBy(PartialDecision.of(context, RolloutState::recordKnownRules));
+                        .followedBy(
+                                PartialDecision.of(context, RolloutState::recordKnownRules)
+                                        .then(Timekeeping::record));
         return new Duties(scaling.status(), hibernated, step);
     }
 

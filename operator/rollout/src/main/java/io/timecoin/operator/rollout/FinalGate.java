@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout;
 
+import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.gates.GateReport;
 import io.timecoin.operator.rollout.gates.Gates;
@@ -10,6 +11,7 @@ import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.util.EnumSet;
 import java.util.Set;
@@ -18,7 +20,7 @@ import java.util.Set;
  * Evaluates the gates over the whole network after the last wave of a rollout or rollback.
  *
  * <ol>
- *   <li>If a masternode no longer has the target revision, the waves resume.
+ *   <li>If a masternode no longer has the target revision, or a canary that was down has come up, the waves resume.
  *   <li>All masternodes except the excused ones are checked. A failure is handled as in a wave.
  *   <li>If the gates pass but an excused masternode is still down, completion waits for it without a deadline.
  *   <li>Otherwise the rollout or rollback succeeds.
@@ -39,15 +41,25 @@ final class FinalGate {
     }
 
     static PartialDecision evaluate(ReconcileContext context) {
-        if (!Scopes.current(context).outdated(context.network()).isEmpty()) {
+        if (!Scopes.current(context).outdated(context.network()).isEmpty()
+                || CanaryHold.isDue(context)) {
             return PartialDecision.of(context, RolloutState::returnToWaves).to(new Move.NextWave());
         }
-        return GateChecks.sample(
-                        context, GateChecks.of(context, GateChecks.wholeNetwork(context), true))
+        return GateChecks.sample(context, gates(context))
                 .then(passed ->
                         passed.isRollback()
                                 ? RestartRequests.afterRollback(passed).then(RolloutEnd::rolledBack)
                                 : completeWithExcused(passed));
+    }
+
+    /** A masternode that has come up on the change since the last wave is compared with the proven ones. */
+    private static GateContext gates(ReconcileContext context) {
+        UnprovenVoters unproven = UnprovenVoters.of(context);
+        Set<String> all = GateChecks.wholeNetwork(context);
+        return unproven.toCheck().isEmpty()
+                ? GateChecks.of(context, all, true)
+                : GateChecks.of(context, unproven.toCheck(), true, unproven.unsigned())
+                        .widenedTo(all);
     }
 
     private static PartialDecision completeWithExcused(ReconcileContext context) {

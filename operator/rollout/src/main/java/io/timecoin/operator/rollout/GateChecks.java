@@ -1,12 +1,19 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.ProofStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.gates.GateContext;
+import io.timecoin.operator.rollout.gates.GateDemands;
 import io.timecoin.operator.rollout.gates.Sampling;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,7 +34,38 @@ final class GateChecks {
                 : sampled.then(next -> ProgressDeadline.waitOrFail(next, gates, sampling.report()));
     }
 
+    /** Emits the event that these masternodes have passed the gates, unless there are none. */
+    static PartialDecision announcePass(ReconcileContext context, List<String> checked) {
+        RolloutStatus rollout = context.current();
+        String wave =
+                rollout.wave() == 0
+                        ? "before wave 1"
+                        : "wave %d of %d".formatted(rollout.wave(), rollout.waves());
+        // The blocks gate measures again after a missed slot, so a wave can pass in spite of one.
+        String missed =
+                rollout.missedSlots() == 0
+                        ? ""
+                        : "; %s missed since the rollout began"
+                                .formatted(MessageText.count(rollout.missedSlots(), "slot"));
+        return checked.isEmpty()
+                ? PartialDecision.of(context)
+                : PartialDecision.of(context)
+                        .emit(
+                                EventReason.WAVE_PASSED,
+                                "%s: all gates passed for %s%s"
+                                        .formatted(wave, MessageText.abbreviate(checked), missed));
+    }
+
     static GateContext of(ReconcileContext context, Set<String> checked, boolean isFinalGate) {
+        return of(context, checked, isFinalGate, Set.of());
+    }
+
+    /** Returns the context of gates that also wait for a block which these voters have signed. */
+    static GateContext of(
+            ReconcileContext context,
+            Set<String> checked,
+            boolean isFinalGate,
+            Set<String> signers) {
         return new GateContext(
                 context.input().spec(),
                 context.network(),
@@ -36,8 +74,24 @@ final class GateChecks {
                 Set.of(),
                 context.current().strategy() == RolloutStrategy.ALL_AT_ONCE || isFinalGate,
                 isFinalGate,
+                demands(context, signers),
                 Optional.ofNullable(context.current().baseline()),
                 context.now());
+    }
+
+    private static GateDemands demands(ReconcileContext context, Set<String> signers) {
+        if (context.isRollback()) {
+            return GateDemands.NONE;
+        }
+        ProofStatus proof = context.proof();
+        return new GateDemands(
+                signers,
+                Objects.requireNonNullElse(proof.seatsChangedAt(), 0L),
+                Optional.ofNullable(proof.firstBlock())
+                        .filter(_ -> context.current().missedSlots() == 0),
+                context.current().strategy() == RolloutStrategy.ALL_AT_ONCE
+                        && context.stable().isPresent()
+                        && proof.paymentsWereStopped() == null);
     }
 
     /** Names the masternodes that match and that the gates check, unless they are excused. */

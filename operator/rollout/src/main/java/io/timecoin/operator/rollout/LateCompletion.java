@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.gates.GateContext;
+import io.timecoin.operator.rollout.gates.GateDemands;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
@@ -53,6 +54,7 @@ final class LateCompletion {
                         Set.of(),
                         true,
                         true,
+                        GateDemands.NONE,
                         Optional.empty(),
                         context.now());
         return context.network()

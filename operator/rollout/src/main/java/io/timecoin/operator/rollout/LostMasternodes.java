@@ -6,6 +6,7 @@ import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Excuses the masternodes that go away for a cause that cannot be the rollout's, because they run the stable revision (rollout-reference.md,
+ * Excuses the masternodes that are away for a cause that cannot be the rollout's, because they run the stable revision (rollout-reference.md,
  * Failures). They count as down, so the waves continue only as far as the quorum allows.
  */
 final class LostMasternodes {
@@ -27,17 +28,24 @@ final class LostMasternodes {
                 || (!context.isRollback() && rollout.strategy() == RolloutStrategy.ALL_AT_ONCE)) {
             return PartialDecision.of(context);
         }
+        List<Masternode> lost =
+                context.network()
+                        .masternodes(one -> rollout.lostMasternodes().contains(one.name()));
+        List<String> broken = names(lost.stream().filter(one -> isBrokenOnStable(context, one)));
         List<String> back =
                 rollout.lostMasternodes().stream()
-                        .filter(name -> !isStillAway(context, name))
+                        .filter(name -> !broken.contains(name) && !isStillAway(context, name))
                         .toList();
         List<String> gone =
-                Stream.concat(
-                                downOnStable(context).filter(Masternode::isGone),
-                                goneBeforeRestart(context))
-                        .map(Masternode::name)
-                        .toList();
-        PartialDecision step = PartialDecision.of(context, state -> state.lose(gone, back));
+                names(
+                        Stream.of(
+                                        downOnStable(context).filter(Masternode::isGone),
+                                        awayFromStart(context),
+                                        goneBeforeRestart(context))
+                                .flatMap(some -> some));
+        PartialDecision step =
+                PartialDecision.of(context, state -> state.lose(gone, back).stopDeferring(broken))
+                        .then(next -> Proofs.afterReturn(next, back));
         return gone.isEmpty()
                 ? step
                 : step.emit(
@@ -46,6 +54,32 @@ final class LostMasternodes {
                                 .formatted(
                                         MessageText.abbreviate(gone),
                                         QuorumBudget.describe(context.network())));
+    }
+
+    private static List<String> names(Stream<Masternode> masternodes) {
+        return masternodes.map(Masternode::name).toList();
+    }
+
+    /** Returns those that were down when the rollout began, and turn out to be merely away. */
+    private static Stream<Masternode> awayFromStart(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        return context
+                .network()
+                .masternodes(one ->
+                        !context.isRollback()
+                                && rollout.excused().contains(one.name())
+                                && !rollout.lostMasternodes().contains(one.name()))
+                .stream()
+                .filter(one ->
+                        !one.isAssigned(context.target().id())
+                                && Outages.isAwayOnStable(context, one));
+    }
+
+    /** Whether one that seemed away when the rollout began cannot run on the stable revision, so that the change may be its cure. */
+    private static boolean isBrokenOnStable(ReconcileContext context, Masternode masternode) {
+        return context.proof().downOnStable().contains(masternode.name())
+                && isOnStable(context, masternode)
+                && Outages.isBroken(context, masternode);
     }
 
     /** Returns the masternodes that are down on the stable revision, and neither excused nor restarted by the wave. */
@@ -102,7 +136,7 @@ final class LostMasternodes {
                 .stream()
                 .filter(one ->
                         rollout.upgrading().contains(one.name())
-                                && !rollout.excused().contains(one.name()))
+                                && !rollout.lostMasternodes().contains(one.name()))
                 .filter(one ->
                         !isOnStable(context, one)
                                 && context.stable()
@@ -115,10 +149,15 @@ final class LostMasternodes {
         return context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
     }
 
+    /** One that has come back on the change, and has not reached any peer for a minute, is no longer waiting for its host. */
     private static boolean isStillAway(ReconcileContext context, String name) {
         return context.network()
                 .find(name)
                 .filter(one -> !context.network().isLive(one) && !one.isInCrashLoop())
+                .filter(one ->
+                        isOnStable(context, one)
+                                || !one.runs(context.target().id())
+                                || !Outages.isIsolated(context, one))
                 .isPresent();
     }
 }

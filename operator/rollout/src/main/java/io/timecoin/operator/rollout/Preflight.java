@@ -80,7 +80,7 @@ public final class Preflight {
     /** Forgets a running preflight, so that its checks end, and start again when the rollout continues. */
     static PartialDecision cancel(ReconcileContext context) {
         return running(context.active()).isPresent()
-                ? PartialDecision.of(context, state -> state.forgetPreflight().suspendDeadline())
+                ? PartialDecision.of(context, RolloutState::forgetPreflight)
                 : PartialDecision.of(context);
     }
 
@@ -163,7 +163,7 @@ public final class Preflight {
                         context,
                         state ->
                                 (isNewStage ? state.suspendDeadline() : state)
-                                        .endPreflight(PreflightStep.RUNNING, pull.orElse(null)))
+                                        .recordPreflight(PreflightStep.RUNNING, pull.orElse(null)))
                 .then(ProgressDeadline::start);
     }
 
@@ -197,7 +197,7 @@ public final class Preflight {
     private static PartialDecision end(
             ReconcileContext context, PreflightStep step, @Nullable String message) {
         return PartialDecision.of(
-                context, state -> state.endPreflight(step, message).suspendDeadline());
+                context, state -> state.recordPreflight(step, message).suspendDeadline());
     }
 
     private static String timedOut(String pool, Map<String, PreflightResult> results) {

@@ -1,6 +1,8 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.network.Builds;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -15,12 +17,18 @@ import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the faults of a revision that the gates of one wave cannot see, and that no waiting resolves. */
 final class RevisionFaults {
     /** Longer than the restart of any healthy wave (rollout-reference.md, Failures). */
     private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
+
+    /** Several times what a live quorum needs for the rounds of all leaders that it lacks (consensus.md, Blocks). */
+    private static final Duration NO_BLOCK_LIMIT = Duration.ofMinutes(2);
 
     private RevisionFaults() {}
 
@@ -28,12 +36,16 @@ final class RevisionFaults {
     static PartialDecision find(ReconcileContext context) {
         PartialDecision step = PartialDecision.of(context);
         if (context.isRestartOnStable()) {
-            return lostQuorum(context).map(fault -> step.to(new Move.Fail(fault))).orElse(step);
+            return lostQuorum(context)
+                    .or(() -> stoppedBlocks(context))
+                    .map(fault -> step.to(new Move.Fail(fault)))
+                    .orElse(step);
         }
         if (context.isRollback() || context.phase() instanceof RolloutPhase.BeforeWaves) {
             return step;
         }
         return lostQuorum(context)
+                .or(() -> stoppedBlocks(context))
                 .or(() -> mixedBuilds(context).map(Obstacle::of))
                 .or(() -> failedReplacement(context))
                 .map(fault -> step.to(new Move.Fail(fault)))
@@ -49,6 +61,40 @@ final class RevisionFaults {
                                 .chain()
                                 .hasLackedQuorumFor(QUORUM_LOST_LIMIT, context.now());
         return isLost ? Optional.of(QuorumBudget.obstacle(context.network())) : Optional.empty();
+    }
+
+    /**
+     * Finds a chain that has stopped although its voters are live, as with an image that signs blocks and never proposes one. The
+     * own voters must be a quorum, or other owners may be the cause. A block that was due before the rollout says nothing about it.
+     */
+    private static Optional<Obstacle> stoppedBlocks(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        ChainStatus chain = context.input().chain().status();
+        Instant quorumSince = context.timers().quorumSince();
+        if (context.stable().isEmpty()
+                || rollout.onHaltedChain()
+                || rollout.wave() == 0
+                || quorumSince == null
+                || !context.network().hasOwnQuorum()) {
+            return Optional.empty();
+        }
+        // A chain that catches up is overdue all the time, so each block starts the wait again.
+        Instant advanced = Objects.requireNonNullElse(chain.advancedAt(), quorumSince);
+        return context.network()
+                .headSlot()
+                .map(head -> head.plus(context.input().blockInterval()))
+                .filter(due -> !due.isBefore(rollout.startedAt()))
+                .filter(due ->
+                        Stream.of(due, quorumSince, advanced)
+                                .allMatch(since ->
+                                        !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))))
+                .map(due ->
+                        Obstacle.of(
+                                "blocks: block %d was due at %s, and a live quorum has not decided it in %s"
+                                        .formatted(
+                                                chain.height() + 1,
+                                                due,
+                                                MessageText.of(NO_BLOCK_LIMIT))));
     }
 
     /** A rollout that starts a network or has to save it is better than none, so there {@code VersionsMatch} only warns. */

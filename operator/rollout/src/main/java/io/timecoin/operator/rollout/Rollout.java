@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link RemovalPrecedence}).
  *
  * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
- * live, no voter that the quorum needs is restarted; after a crash between any two steps, another process continues
+ * live, no voter that the quorum needs is restarted, and an unproven change reaches no more voters than it can lose ({@link
+ * io.timecoin.operator.rollout.reconcile.UnprovenVoters}); after a crash between any two steps, another process continues
  * from the stored status. The platform must store the status, with an optimistic lock, before it acts ({@link
  * Decision}).
  */
@@ -51,7 +52,10 @@ public final class Rollout {
     public static Decision decide(
             TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now) {
         PartialDecision step =
-                begin(new ReconcileContext(ReconcileInput.of(desired, observed, previous, now)));
+                Timekeeping.discountAbsence(
+                                new ReconcileContext(
+                                        ReconcileInput.of(desired, observed, previous, now)))
+                        .then(Rollout::begin);
         while (!(step.move() instanceof Move.Wait wait)) {
             step = step.followedBy(execute(step.context(), step.move()));
         }

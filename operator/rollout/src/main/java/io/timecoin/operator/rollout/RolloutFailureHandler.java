@@ -7,6 +7,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
@@ -21,7 +22,7 @@ import java.util.List;
  * <ol>
  *   <li>Its revision is not retried.
  *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
- *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault.
+ *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault. It is a fault if all that run the change are silent and not ready.
  *   <li>A rollout that fails before its waves ends at once, and restarts no live masternode.
  *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
  *   <li>A restart that is still requested then follows on the stable revision: {@link RestartRequests}.
@@ -87,7 +88,11 @@ final class RolloutFailureHandler {
                 isBeforeWaves
                         && !moved.isEmpty()
                         && moved.stream().allMatch(context.network()::isLive);
-        if (onlyUnknown || ((pause || leavesAlone) && canReturn)) {
+        boolean isSilenced =
+                canReturn
+                        && !moved.isEmpty()
+                        && moved.stream().allMatch(one -> Outages.isSilent(context.network(), one));
+        if ((onlyUnknown && !isSilenced) || ((pause || leavesAlone) && canReturn)) {
             return PartialDecision.of(context, RolloutState::endPaused)
                     .emit(
                             EventReason.ROLLOUT_PAUSED,

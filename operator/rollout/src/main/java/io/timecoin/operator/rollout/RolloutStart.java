@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.plan.WaveLimits;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -27,7 +28,7 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>An image that is known not to support the active rule set fails before any masternode restarts.
- *   <li>Masternodes that are down while the chain is live are excused: the gates check only the others.
+ *   <li>Masternodes that are down while the chain is live are excused: the gates check them only once they are live on the change.
  *   <li>On a live chain, the new image checks its settings first: {@link Preflight}.
  *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all
  *       masternodes restart at once and none is excused.
@@ -124,7 +125,7 @@ final class RolloutStart {
 
     /** Whether there is no block production to protect. */
     private static boolean needsNoBlocks(ReconcileContext context) {
-        return isFirstStart(context) || context.input().isHalted();
+        return isFirstStart(context) || Outages.haveStoppedChain(context);
     }
 
     private static boolean isFirstStart(ReconcileContext context) {

@@ -20,6 +20,7 @@ import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ final class Scaling {
 
     /**
      * Returns the masternodes that join before the next departure. During a rollout, those are only replacements. One
-     * that cannot start yet delays neither the others nor the removal of a voter that is down, once the
+     * that cannot start or register yet delays neither the others nor the removal of a voter that is down, once the
      * preflight is over.
      */
     private static List<Masternode> joinersNow(ReconcileContext context) {
@@ -147,8 +148,13 @@ final class Scaling {
         List<Masternode> startable =
                 joiners.stream()
                         .filter(one -> JoinerRevisions.revisionFor(context, one).isPresent())
+                        .filter(one -> !isRemovalUrgent || mayRegister(context, one))
                         .toList();
         return startable.isEmpty() && !isRemovalUrgent ? joiners : startable;
+    }
+
+    private static boolean mayRegister(ReconcileContext context, Masternode joiner) {
+        return context.active().isEmpty() || UnprovenVoters.of(context).admitsJoiner(joiner);
     }
 
     private static List<Masternode> admittedJoiners(ReconcileInput input) {
@@ -284,7 +290,10 @@ final class Scaling {
                                             revision,
                                             false,
                                             context.input().deleted().contains(chosen.name())));
-            case JOINING -> Optional.of(new Action.Register(chosen.name()));
+            case JOINING ->
+                    mayRegister(context, chosen)
+                            ? Optional.of(new Action.Register(chosen.name()))
+                            : Optional.empty();
             case LEAVING ->
                     departureWait(context.input(), chosen).isPresent()
                             ? Optional.empty()
@@ -311,7 +320,13 @@ final class Scaling {
                 input.registrations().blocker(chosen.name()).map(RegistrationBlocker::message);
         return switch (step) {
             case SYNCING -> describeStart(context, chosen);
-            case JOINING -> obstacle.orElse("a block that registers " + chosen.name());
+            case JOINING ->
+                    mayRegister(context, chosen)
+                            ? obstacle.orElse("a block that registers " + chosen.name())
+                            : "a quorum that does not need %s, whose change is unproven; %s"
+                                    .formatted(
+                                            chosen.name(),
+                                            QuorumBudget.describe(context.network()));
             case LEAVING ->
                     departureWait(input, chosen)
                             .or(() -> obstacle)

@@ -54,13 +54,18 @@ final class Baselines {
 
     /** Returns the height of the last block whose slot opened before all checked masternodes had started. */
     static long heightAtLastStart(GateContext context) {
-        long height = context.network().height();
-        Duration interval = context.spec().chain().blockInterval().duration();
-        Instant start =
+        return heightAt(
+                context,
                 context.instances()
                         .map(Instance::startedAt)
                         .max(Comparator.naturalOrder())
-                        .orElse(context.now());
+                        .orElse(context.now()));
+    }
+
+    /** Returns the height of the last block whose slot opened before this time. */
+    static long heightAt(GateContext context, Instant start) {
+        long height = context.network().height();
+        Duration interval = context.spec().chain().blockInterval().duration();
         long blocksSince =
                 context.network()
                         .headSlot()

@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  * Holds the input of one gate evaluation.
  *
  * @param target the revision that the masternodes must run
- * @param checked names of the masternodes to check: the wave, or all in the final gate, without the excused ones
+ * @param checked names of the masternodes to check: the wave and other unproven ones, or all in the final gate, without the excused ones
  * @param proven the checked masternodes that passed an earlier wave, and still serve as a reference for the others
  * @param comparesWithinWave whether the checked masternodes are compared with each other rather than with those on the old
  *     revision, as when all restart at once
  * @param isFinalGate whether this is the final gate
+ * @param demands what the rollout asks of the gates beyond the spec
  * @param baseline the start of the measurement; empty until the checked masternodes are ready
  */
 public record GateContext(
@@ -36,6 +37,7 @@ public record GateContext(
         Set<String> proven,
         boolean comparesWithinWave,
         boolean isFinalGate,
+        GateDemands demands,
         Optional<GateBaseline> baseline,
         Instant now) {
 
@@ -44,7 +46,16 @@ public record GateContext(
         Set<String> others = new TreeSet<>(all);
         others.removeAll(checked);
         return new GateContext(
-                spec, network, target, all, others, comparesWithinWave, isFinalGate, baseline, now);
+                spec,
+                network,
+                target,
+                all,
+                others,
+                comparesWithinWave,
+                isFinalGate,
+                demands,
+                baseline,
+                now);
     }
 
     public GateContext withoutBaseline() {
@@ -53,7 +64,16 @@ public record GateContext(
 
     private GateContext withBaseline(Optional<GateBaseline> from) {
         return new GateContext(
-                spec, network, target, checked, proven, comparesWithinWave, isFinalGate, from, now);
+                spec,
+                network,
+                target,
+                checked,
+                proven,
+                comparesWithinWave,
+                isFinalGate,
+                demands,
+                from,
+                now);
     }
 
     /** Returns a copy with a backdated baseline, so that one evaluation can use recent blocks and connection ages. */

@@ -54,6 +54,12 @@ public final class Gates {
         return spec.chain().blockInterval().duration().multipliedBy(blocks);
     }
 
+    /** Whether the blocks gate needs a signed block in this evaluation, rather than heartbeats. */
+    public static boolean requiresBlock(GateContext context) {
+        return BlocksGate.requiresBlocks(context.spec(), context.isFinalGate())
+                || !context.demands().signers().isEmpty();
+    }
+
     /** Evaluates the given gates. */
     public static GateReport evaluate(GateContext context, Set<GateName> names) {
         Map<GateName, Verdict> verdicts = new EnumMap<>(GateName.class);

@@ -30,7 +30,11 @@ final class PaymentsGate implements Gate {
 
     private static Verdict evaluate(GateContext context, Masternode masternode, NodeStatus status) {
         if (!status.payments().approves()) {
-            return doOthersApprove(context) && !isExcused(context.network(), status)
+            boolean isAtFault =
+                    doOthersApprove(context)
+                            ? !isExcused(context.network(), status)
+                            : context.demands().approvals() && !status.payments().waitsForBlocks();
+            return isAtFault
                     ? Verdict.fail(masternode.name() + " " + status.payments().reason())
                     : Verdict.pass();
         }
@@ -47,7 +51,7 @@ final class PaymentsGate implements Gate {
                 : Verdict.pass();
     }
 
-    /** If no other node approves, the cause is not the image but a full mempool or a restore from a backup. */
+    /** If no other node approves, the cause is not the image but, for example, a full mempool or a restore from a backup. */
     private static boolean doOthersApprove(GateContext context) {
         Network network = context.network();
         return network.masternodes(other -> !context.isNew(other)).stream()

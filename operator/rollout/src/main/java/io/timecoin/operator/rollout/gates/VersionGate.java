@@ -19,9 +19,6 @@ final class VersionGate implements Gate {
 
     private static final String NEEDS_CPU = "; give it more CPU, or run fewer nodes on its machine";
 
-    private static final String NEEDS_TIME =
-            "; if that takes longer than rollout.progressDeadline, pause the rollout meanwhile";
-
     /** A node responds within seconds of its start, long before it has synced. */
     private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -92,10 +89,7 @@ final class VersionGate implements Gate {
                                     cause(masternode)));
         }
         if (masternode.health() instanceof Health.Starting(String progress)) {
-            return slow(
-                    context,
-                    masternode,
-                    "%s is starting: %s%s".formatted(name, progress, NEEDS_TIME));
+            return slow(context, masternode, "%s is starting: %s".formatted(name, progress));
         }
         if (masternode.health().isSlow()) {
             return slow(

@@ -34,6 +34,11 @@ public sealed interface ContainerState {
             };
         }
 
+        /** Whether no host can take its Pod. */
+        public boolean isUnschedulable() {
+            return name().equals("Unschedulable");
+        }
+
         /** Returns the Kubernetes reason without the details. */
         public String name() {
             int colon = reason.indexOf(':');

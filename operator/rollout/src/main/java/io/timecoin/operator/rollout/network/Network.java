@@ -204,6 +204,14 @@ public final class Network {
         return liveness(masternode) == NodeLiveness.LIVE;
     }
 
+    /** Whether it does its job: a voter is live, and any other node, which needs fewer peers, is at least ready. */
+    public boolean isUp(Masternode masternode) {
+        return isLive(masternode)
+                || (!isVoter(masternode)
+                        && masternode.ready()
+                        && liveness(masternode) == NodeLiveness.IMPAIRED);
+    }
+
     /**
      * Whether replacing this masternode costs the quorum nothing. An unreachable one may be live, so it qualifies only
      * if a quorum of others is known to be live.
@@ -243,6 +251,11 @@ public final class Network {
     /** Returns how many voters of all owners are known to be live. */
     public int live() {
         return count(NodeLiveness.LIVE) + liveExternalVoters();
+    }
+
+    /** Whether the own live voters can decide blocks without those of other owners. */
+    public boolean hasOwnQuorum() {
+        return count(NodeLiveness.LIVE) >= quorum.votes();
     }
 
     /** Counts the own voters in this state. */

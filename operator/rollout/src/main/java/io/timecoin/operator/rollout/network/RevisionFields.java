@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -127,6 +128,19 @@ public record RevisionFields(SortedMap<String, String> hashes) {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * Returns the {@link #changesIn changes} that a pool's masternodes get, apart from a plain restart. If the fields are unknown, the whole pool counts as changed.
+     */
+    public Set<String> changesOf(String pool, RevisionFields next) {
+        if (!isKnown()) {
+            return Set.of(pathOf(pool));
+        }
+        return changesIn(next).stream()
+                .filter(path -> !path.equals(RESTART_AT))
+                .filter(path -> !path.startsWith(POOLS) || path.startsWith(pathOf(pool)))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The path of the pool that a field belongs to; its own for a field of the whole network. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * supersedes its rollout.
  *
  * @param upgraded the canaries that are assigned the revision. One that was down before counts once it is live
- * @param left the candidates that are still to be restarted
+ * @param left the candidates that are still to be restarted, without those that wait for the last wave
  */
 public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
     public Canaries {
@@ -22,7 +22,8 @@ public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
 
     public static Canaries of(Network network, RolloutScope scope) {
         List<Masternode> upgraded = tested(network, scope);
-        List<Masternode> left = scope.outdated(network);
+        List<Masternode> left =
+                scope.outdated(network).stream().filter(one -> !scope.isDeferred(one)).toList();
         boolean changesVoters =
                 scope.joiningCanaries() > 0
                         || Stream.concat(upgraded.stream(), left.stream())

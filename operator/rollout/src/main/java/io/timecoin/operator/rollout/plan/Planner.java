@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>The quorum. A wave stops min(maxUnavailable, max(1, budget − reserve)) live voters, and none without budget.
- *       Masternodes whose replacement costs the quorum nothing go first, and do not count; those that went away meanwhile go last.
+ *       Masternodes whose replacement costs the quorum nothing go first, and do not count; those that are away go last. Unproven voters go before the other live ones.
  *   <li>The canaries. Until they are upgraded, a wave reaches no more masternodes that may vote than are missing, apart
  *       from those that are down. Masternodes that already run an earlier change are taken before any other.
  *   <li>The clients of the RPC nodes: {@link RpcQueue}.
@@ -35,6 +35,9 @@ public final class Planner {
 
     /** Cost the quorum nothing, and spread no change to a further voter. */
     private final List<Masternode> unlimited = new ArrayList<>();
+
+    /** Live voters that may add nothing to the quorum, so that no other one can stop before them. */
+    private final List<Masternode> unprovenVoters = new ArrayList<>();
 
     /** Live voters that run an earlier change. */
     private final List<Masternode> changedVoters = new ArrayList<>();
@@ -60,20 +63,18 @@ public final class Planner {
                         ? 0
                         : canaries.missing(limits.canary());
         scope.outdated(network).stream()
-                .filter(one -> !RpcQueue.servesClients(one) && !isDeferred(one))
+                .filter(one -> !RpcQueue.servesClients(one) && !scope.isDeferred(one))
                 .sorted(Comparator.comparing(Masternode::tier))
                 .forEach(one -> queueOf(one, isFree.test(one)).add(one));
-    }
-
-    private boolean isDeferred(Masternode masternode) {
-        return scope.deferred().contains(masternode.name())
-                && !masternode.cannotStart()
-                && !RpcQueue.servesClients(masternode);
     }
 
     private List<Masternode> queueOf(Masternode masternode, boolean isFree) {
         boolean isChanged = missingCanaries > 0 && scope.runsChange(masternode);
         if (!isFree) {
+            if (scope.unproven().contains(masternode.name())
+                    && (isChanged || missingCanaries == 0)) {
+                return unprovenVoters;
+            }
             return isChanged ? changedVoters : otherVoters;
         }
         boolean mayVote = network.isRegistered(masternode) && !network.isDown(masternode);
@@ -108,13 +109,24 @@ public final class Planner {
     }
 
     private List<List<String>> waves(int firstBudget) {
+        List<Masternode> deferred =
+                scope.outdated(network).stream().filter(scope::isDeferred).toList();
+        int away =
+                (int)
+                        deferred.stream()
+                                .filter(one -> network.isVoter(one) && !network.isLive(one))
+                                .count();
+        int laterBudget = Math.max(1, network.quorum().faultTolerance() - away);
+        boolean endsWithCanaries = missingCanaries > 0;
         List<List<String>> waves = new ArrayList<>();
         waves.add(nextWave(firstBudget, scope.joiningCanaries()));
-        while (!(changedVoters.isEmpty()
+        while (!(unprovenVoters.isEmpty()
+                && changedVoters.isEmpty()
                 && otherVoters.isEmpty()
                 && possibleVoters.isEmpty()
                 && rpcNodes.isEmpty())) {
-            List<String> wave = nextWave(Math.max(1, network.quorum().faultTolerance()), 0);
+            endsWithCanaries = missingCanaries > 0;
+            List<String> wave = nextWave(laterBudget, 0);
             if (wave.isEmpty()) {
                 // The remaining candidates were down, so no further canary will come.
                 missingCanaries = 0;
@@ -122,12 +134,11 @@ public final class Planner {
                 waves.add(wave);
             }
         }
-        List<String> last = new ArrayList<>(waves.removeLast());
-        scope.outdated(network).stream()
-                .filter(this::isDeferred)
-                .map(Masternode::name)
-                .forEach(last::add);
-        waves.add(List.copyOf(last));
+        if (!deferred.isEmpty()) {
+            List<String> last = new ArrayList<>(endsWithCanaries ? List.of() : waves.removeLast());
+            deferred.stream().map(Masternode::name).forEach(last::add);
+            waves.add(List.copyOf(last));
+        }
         return waves;
     }
 
@@ -153,17 +164,19 @@ public final class Planner {
     /** A standby signs nothing, and a silent voter shows little, so they are the last choice. */
     private List<Masternode> takeCanaries(int width, int room) {
         List<Masternode> canaries = takeVoters(Math.min(width, room));
-        boolean hasNoVoter = canaries.isEmpty() && changedVoters.isEmpty();
+        boolean hasNoVoter =
+                canaries.isEmpty() && unprovenVoters.isEmpty() && changedVoters.isEmpty();
         return hasNoVoter ? Zones.take(possibleVoters, room) : canaries;
     }
 
     private List<Masternode> takeVoters(int count) {
-        List<Masternode> taken = new ArrayList<>(Zones.take(changedVoters, count));
+        List<Masternode> taken = new ArrayList<>(Zones.take(unprovenVoters, count));
+        taken.addAll(Zones.take(changedVoters, count - taken.size()));
         taken.addAll(Zones.take(otherVoters, count - taken.size()));
         return taken;
     }
 
-    /** The gates do not check a masternode that was down before, so it stands in for no canary. */
+    /** The gates do not check an excused masternode while it is down, so it is no canary yet. */
     private int countCanaries(List<Masternode> wave) {
         return (int)
                 wave.stream()

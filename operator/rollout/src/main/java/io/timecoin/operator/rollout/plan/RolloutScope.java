@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.plan;
 
+import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import java.util.List;
@@ -12,10 +13,11 @@ import java.util.Set;
  * @param target the ID of the revision that they move to
  * @param stable the ID of the last revision that completed
  * @param skipped masternodes that keep their revision
- * @param excused masternodes that were down when the rollout began
- * @param deferred masternodes that went away during the rollout, and keep their revision until the last wave
+ * @param excused masternodes that are down for a cause other than the change
+ * @param deferred masternodes that keep their revision until the last wave, such as those whose host is away
+ * @param unproven masternodes that an unproven change has reached, and that are replaced first
  * @param joiningCanaries how many masternodes run a change and are not registered yet
- * @param leavingSeats how many live voters count as down, because the chain may release them at any time
+ * @param leaving the live voters that count as down, because the chain may release them at any time
  */
 public record RolloutScope(
         String target,
@@ -23,23 +25,34 @@ public record RolloutScope(
         Set<String> skipped,
         Set<String> excused,
         Set<String> deferred,
+        Set<String> unproven,
         int joiningCanaries,
-        int leavingSeats) {
+        Set<String> leaving) {
 
     public RolloutScope {
         skipped = Set.copyOf(skipped);
         excused = Set.copyOf(excused);
         deferred = Set.copyOf(deferred);
+        unproven = Set.copyOf(unproven);
+        leaving = Set.copyOf(leaving);
     }
 
     /** Returns the scope that moves every masternode to a revision, while none joins or leaves. */
     public static RolloutScope of(String target) {
-        return new RolloutScope(target, Optional.empty(), Set.of(), Set.of(), Set.of(), 0, 0);
+        return new RolloutScope(
+                target, Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of(), 0, Set.of());
     }
 
     /** Returns the masternodes that have yet to be restarted. */
     public List<Masternode> outdated(Network network) {
         return network.masternodes(one -> !one.isAssigned(target) && !skipped.contains(one.name()));
+    }
+
+    /** Whether a masternode waits for the last wave. One that cannot start may need the change, and an RPC node has no vote to protect. */
+    public boolean isDeferred(Masternode masternode) {
+        return deferred.contains(masternode.name())
+                && !masternode.cannotStart()
+                && masternode.tier() != Tier.NONE;
     }
 
     /** Whether a masternode is assigned something other than the stable revision, by this rollout or an earlier one. */
@@ -52,6 +65,6 @@ public record RolloutScope(
 
     /** Returns how many more live voters may stop: n − q − down, which is negative without a quorum. */
     public int budget(Network network) {
-        return network.live() - network.quorum().votes() - leavingSeats;
+        return network.live() - network.quorum().votes() - leaving.size();
     }
 }

@@ -47,7 +47,7 @@ public record WaveLimits(
      * @param own the number of own masternodes, of which maxUnavailable may be a percentage
      * @param budget n − q − down
      */
-    int width(Quorum quorum, int own, int budget) {
+    public int width(Quorum quorum, int own, int budget) {
         if (budget < 1) {
             return 0;
         }

@@ -2,7 +2,9 @@ package io.timecoin.operator.rollout.reconcile;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutTimers;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
@@ -57,6 +59,16 @@ public final class ReconcileContext {
     /** Returns the rollout in progress, which must exist. */
     public RolloutStatus current() {
         return active().orElseThrow(() -> new IllegalStateException("no rollout is in progress"));
+    }
+
+    /** Returns what the rollout in progress, or the last one, has yet to prove. */
+    public ProofStatus proof() {
+        return rollout().isPresent() ? state.proof() : ProofStatus.NONE;
+    }
+
+    /** Returns the timers of the rollout in progress, which must exist. */
+    public RolloutTimers timers() {
+        return state.timers();
     }
 
     /** Returns the rollout in progress, or the last one if the desired revision has failed. */
@@ -145,9 +157,7 @@ public final class ReconcileContext {
         RolloutSpec spec = input.spec().rollout();
         RolloutStrategy strategy =
                 Optional.ofNullable(current().strategy()).orElse(spec.strategy());
-        return isRollback() && !isRestartOnStable()
-                ? WaveLimits.ofRollback(strategy)
-                : WaveLimits.of(spec, strategy);
+        return isUndoing() ? WaveLimits.ofRollback(strategy) : WaveLimits.of(spec, strategy);
     }
 
     /** Returns the phase of the rollout in progress, which must exist. */
@@ -165,6 +175,11 @@ public final class ReconcileContext {
         return active().flatMap(RolloutPhase::restartPreflight).isPresent();
     }
 
+    /** Whether the rollback in progress only undoes a change, and so restarts nothing that has not run before. */
+    public boolean isUndoing() {
+        return isRollback() && !isRestartOnStable();
+    }
+
     /** Whether a masternode is to restart for a request that came after those that the last rollout covers. */
     public boolean hasNewRestartRequest() {
         Optional<String> covered = rollout().map(RolloutStatus::restartRequest);
@@ -177,6 +192,8 @@ public final class ReconcileContext {
 
     /** Whether the rollout's own work is being timed: a wave from its first restart on, or gates that have yet to pass. */
     public boolean isBeingChecked() {
-        return current().deadlineAt() != null;
+        return current().deadlineAt() != null
+                && !(phase() instanceof RolloutPhase.BeforeWaves)
+                && !(phase() instanceof RolloutPhase.RestartPreflight);
     }
 }

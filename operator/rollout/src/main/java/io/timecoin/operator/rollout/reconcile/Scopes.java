@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Decides which masternodes a rollout restarts and gates, while others join, leave or hibernate. */
 public final class Scopes {
@@ -28,7 +29,7 @@ public final class Scopes {
     /**
      * Returns the scope of a rollout.
      *
-     * @param excused the masternodes that were down when it began
+     * @param excused the masternodes that are down for a cause other than the change
      */
     public static RolloutScope of(
             ReconcileContext context,
@@ -50,34 +51,54 @@ public final class Scopes {
                     .masternodes(one -> one.restart() && one.hasTemplateOf(target))
                     .forEach(one -> skipped.add(one.name()));
         }
-        Set<String> deferred =
-                context.active()
-                        .filter(rollout -> rollout.revision().equals(target))
-                        .map(rollout -> Set.copyOf(rollout.lostMasternodes()))
-                        .orElse(Set.of());
         boolean returnsToStable = stable.equals(Optional.of(target));
         return new RolloutScope(
                 target,
                 stable,
                 skipped,
                 Set.copyOf(excused),
-                deferred,
+                deferred(context, target),
+                Set.copyOf(context.proof().unproven()),
                 JoinerRevisions.onChange(context).size(),
                 leavingSeats(context, returnsToStable || JoinerRevisions.waitForRollout(context)));
+    }
+
+    /**
+     * A masternode that is away keeps the stable revision for as long as possible. In a rollback, so does one that the change has cured, because the others need its vote to restart.
+     */
+    private static Set<String> deferred(ReconcileContext context, String target) {
+        Network network = context.network();
+        if (context.active().filter(rollout -> rollout.revision().equals(target)).isPresent()) {
+            return Set.copyOf(context.current().lostMasternodes());
+        }
+        Predicate<Masternode> isDeferred =
+                context.isRollback() && context.history().isStable(target)
+                        ? one ->
+                                network.isLive(one)
+                                        && context.proof().downOnStable().contains(one.name())
+                                        && !context.proof().unproven().contains(one.name())
+                        : one ->
+                                context.input().hibernation().isEmpty()
+                                        && Outages.isAwayOnStable(context, one);
+        return names(network.masternodes(isDeferred));
+    }
+
+    private static Set<String> names(List<Masternode> masternodes) {
+        return masternodes.stream().map(Masternode::name).collect(Collectors.toSet());
     }
 
     /**
      * A dropped voter counts as down. If the rollout cannot wait for the removal, it does only once its deregistration
      * is under way, which scaling never begins while a wave is down.
      */
-    private static int leavingSeats(ReconcileContext context, boolean cannotWait) {
+    private static Set<String> leavingSeats(ReconcileContext context, boolean cannotWait) {
         Network network = context.network();
-        return network.masternodes(one ->
+        return names(
+                network.masternodes(one ->
                         network.isVoter(one)
                                 && network.isLive(one)
                                 && ((!cannotWait && context.isDropped(one))
-                                        || DroppedMasternodes.isUnderWay(context.input(), one)))
-                .size();
+                                        || DroppedMasternodes.isUnderWay(context.input(), one))));
     }
 
     /** Whether the gates of a rollout to this revision check a masternode, unless it is excused. */

@@ -14,6 +14,8 @@ public enum WaitReason {
     AWAITING_PROMOTION,
     /** Only masternodes that were down before are still missing. */
     MASTERNODES_DOWN,
+    /** An excused voter has stayed down on the change for {@code progressDeadline}, and blocks the waves. */
+    PROGRESS_DEADLINE_EXCEEDED,
     /** The chain had halted before the rollout, and lacks voters that no rollout brings back. */
     QUORUM_LOST,
     /** The next Pod needs a ConfigMap, Secret or claim that does not exist. */

@@ -103,6 +103,8 @@ public enum ConditionReason {
     VOLUMES_LARGER("VolumesLarger"),
     /** A rollout waits for a ConfigMap, Secret or claim that its Pods need. */
     OBJECT_MISSING("ObjectMissing"),
+    /** A voter that was down before the rollout stays down on the change, and blocks the waves. */
+    PROGRESS_DEADLINE_EXCEEDED("ProgressDeadlineExceeded"),
     /** The Pod of a backup is refused or unschedulable. */
     BACKUP_BLOCKED("BackupBlocked"),
     /** A volume cannot be expanded. */

@@ -28,6 +28,7 @@ public final class Kstatus {
             Set.of(
                     ConditionReason.ROLLED_BACK,
                     ConditionReason.FAILED,
+                    ConditionReason.PROGRESS_DEADLINE_EXCEEDED,
                     ConditionReason.ADMISSION_CLOSED,
                     ConditionReason.UNCONFIRMED,
                     ConditionReason.LEAVE_REFUSED,

@@ -83,6 +83,8 @@ final class RolloutCondition {
                         case SOAKING -> ConditionReason.SOAKING;
                         case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;
                         case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
+                        case PROGRESS_DEADLINE_EXCEEDED ->
+                                ConditionReason.PROGRESS_DEADLINE_EXCEEDED;
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
                         case OBJECT_MISSING -> ConditionReason.OBJECT_MISSING;
                         case VOLUME_LOST -> ConditionReason.VOLUME_LOST;

@@ -34,6 +34,7 @@ abstract class GateFixture {
     RegistrationState registration = RegistrationState.NONE;
     Instant now = Instant.EPOCH;
     boolean isFinalGate;
+    GateDemands demands = GateDemands.NONE;
     boolean isAllAtOnce;
     Set<String> checked = Set.of("gold-0");
     Optional<GateBaseline> baseline = Optional.empty();
@@ -61,6 +62,7 @@ abstract class GateFixture {
                                 Set.of(),
                                 isAllAtOnce,
                                 isFinalGate,
+                                demands,
                                 baseline,
                                 now)
                         .widenedTo(checked));

@@ -194,8 +194,7 @@ class VersionGateTest extends GateFixture {
         change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
         List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
 
-        assertFails(
-                "version: gold-0 is starting: 35 % of the rebuild; if that takes longer than rollout.progressDeadline, pause the rollout meanwhile");
+        assertFails("version: gold-0 is starting: 35 % of the rebuild");
         assertThat(evaluate().isNotAMasternode()).isFalse();
     }
 

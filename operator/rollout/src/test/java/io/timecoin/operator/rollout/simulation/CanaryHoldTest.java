@@ -166,7 +166,7 @@ class CanaryHoldTest {
                                         .put("ticket", "1")));
         scenario.run(Duration.ofSeconds(30));
 
-        assertThat(upgraded(scenario)).containsExactlyInAnyOrder("gold-0", "rpc-0");
+        assertThat(upgraded(scenario)).containsExactly("rpc-0");
         assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
     }
 

@@ -76,9 +76,26 @@ class ForecastTest {
     }
 
     @Test
-    void aMasternodeThatIsDownIsStartedBesideTheFirstWave() {
+    void aMasternodeWhoseHostIsAwayIsPlannedLastAndNarrowsEveryWave() {
         Scenario scenario = Scenario.running(Networks.gold(7));
-        scenario.network.stop("gold-5");
+        scenario.network.breakHost("gold-5", true);
+        scenario.run(Duration.ofSeconds(10)).upgrade("time-node:1.0.1", Behaviour.GOOD);
+
+        assertThat(plan(scenario).waves())
+                .extracting(ChangePlan.Wave::masternodes)
+                .containsExactly(
+                        List.of("gold-0"),
+                        List.of("gold-1"),
+                        List.of("gold-2"),
+                        List.of("gold-3"),
+                        List.of("gold-4"),
+                        List.of("gold-6", "gold-5"));
+    }
+
+    @Test
+    void aMasternodeThatItsOwnerHasStoppedIsStartedBesideTheFirstWave() {
+        Scenario scenario = Scenario.running(Networks.gold(7));
+        scenario.network.stopByOwner("gold-5");
         scenario.run(Duration.ofSeconds(10)).upgrade("time-node:1.0.1", Behaviour.GOOD);
         ChangePlan plan = plan(scenario);
 

@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
+import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.Map;
@@ -235,6 +236,18 @@ class PreflightTest {
                 .run(Duration.ofSeconds(610));
 
         assertFailedWithoutRestart(scenario, "access denied");
+    }
+
+    @Test
+    void aDeadVoterIsRemovedWhileAPullFails() {
+        Scenario scenario = Scenario.admitting(ScalingTest.admitting("Free")).comparingTemplates();
+        scenario.operator.runPreflights(_ -> Optional.of(DENIED));
+        scenario.network.breakHost("free-0", true);
+        scenario.run(Duration.ofSeconds(5));
+
+        scenario.scale(3, 0).upgrade(NEW, Behaviour.GOOD).run(Duration.ofMinutes(1));
+
+        assertThat(scenario.operator.actions()).anyMatch(Action.Remove.class::isInstance);
     }
 
     @Test

@@ -53,16 +53,19 @@ class RemovalPrecedenceTest {
                         "pool free has 1 masternode, the spec asks for 0; waiting for spec.rollout.paused to become false");
     }
 
+    /** Five voters need four, so beside a dead voter the quorum would depend on the replacement's unproven change. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aReplacementInANewPoolJoinsFirstAndIsTheCanary(boolean isDead) {
+    @CsvSource({
+        "false, Assign spare-0; Register spare-0; Deregister free-0; Remove free-0",
+        "true, Assign spare-0; Deregister free-0; Remove free-0; Register spare-0"
+    })
+    void aReplacementInANewPoolIsTheCanaryAndJoinsFirstIfTheQuorumDoesNotNeedIt(
+            boolean isDead, String order) {
         Scenario scenario = running(CanaryHoldTest.holding(FOUR, "0s", "Manual"), isDead);
 
         replaceFree(scenario, Behaviour.GOOD).run(Duration.ofMinutes(2));
 
-        assertThat(actions(scenario))
-                .containsExactly(
-                        "Assign spare-0", "Register spare-0", "Deregister free-0", "Remove free-0");
+        assertThat(actions(scenario)).containsExactly(order.split("; "));
         assertThat(scenario.rollout().upgrading()).containsExactly("spare-0");
         scenario.annotate(Promotions.ANNOTATION, scenario.rollout().revision())
                 .runUntil(RolloutStep.COMPLETE);

@@ -265,9 +265,9 @@ class UpgradeTest {
     }
 
     @Test
-    void aMasternodeThatIsDownGoesFirstAndComesBackUpgraded() {
+    void aMasternodeThatItsOwnerHasStoppedGoesFirstAndComesBackUpgraded() {
         Scenario scenario = Scenario.running(FOUR);
-        scenario.network.stop("gold-0");
+        scenario.network.stopByOwner("gold-0");
         scenario.run(Duration.ofSeconds(10));
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
@@ -311,7 +311,7 @@ class UpgradeTest {
                 .isEqualTo(
                         "quorum: 3 of 4 masternodes live, needs 3; gold-0 (down); bring them back, remove them from the spec, or abort if the change keeps them down");
         assertThat(scenario.rollout().awaitedMasternodes()).containsExactly("gold-0");
-        assertThat(assigned(scenario, scenario.spec())).containsOnly("gold-0");
+        assertThat(assigned(scenario, scenario.spec())).isEmpty();
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).isEmpty();
     }
 
@@ -384,23 +384,6 @@ class UpgradeTest {
                 .addObject()
                 .put("name", "TIME_KEEP_BLOCKS")
                 .put("value", "1000");
-    }
-
-    @Test
-    void longBlockIntervalRequiresBlocksOnlyInTheFinalGate() {
-        Scenario scenario =
-                Scenario.running(
-                        Networks.edit(
-                                FOUR,
-                                tree -> tree.withObject("/chain").put("blockInterval", "2m")));
-        Duration lastWave =
-                scenario.upgrade("time-node:1.0.1", Behaviour.GOOD)
-                        .runUntil(RolloutStep.FINAL_GATE);
-
-        Duration finalGate = scenario.everySecond().runUntil(RolloutStep.COMPLETE);
-
-        assertThat(lastWave).isLessThan(Duration.ofMinutes(3));
-        assertThat(finalGate).isGreaterThan(Duration.ofMinutes(2));
     }
 
     private static List<String> assigned(Scenario scenario, TimeNetworkSpec spec) {

@@ -139,6 +139,13 @@ public record WaitCondition(
         if (waiting.isPresent()) {
             return waiting.map(Condition::getMessage).map(Outcome.Held::new);
         }
+        Optional<Condition> stalled =
+                ConditionType.ROLLOUT_COMPLETE
+                        .findIn(status)
+                        .filter(ConditionReason.PROGRESS_DEADLINE_EXCEEDED::matches);
+        if (stalled.isPresent()) {
+            return stalled.map(Condition::getMessage).map(Outcome.Failed::new);
+        }
         // Scaling continues after a rollback, so wait for it.
         return failed.filter(rollout ->
                         rollout.step() != RolloutStep.ROLLED_BACK

@@ -1,0 +1,111 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.operator.rollout.gates.FirstBlock;
+import io.timecoin.operator.rollout.gates.GateContext;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
+import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
+import io.timecoin.operator.rollout.reconcile.RolloutState;
+import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Keeps {@code status.rollout.proof} up to date, which {@link UnprovenVoters} applies its rule to. */
+final class Proofs {
+    private Proofs() {}
+
+    /** Records what has happened outside the waves, and ends the excuse of a masternode that is up on the change. */
+    static PartialDecision update(ReconcileContext context) {
+        if (context.isUndoing()) {
+            return PartialDecision.of(context);
+        }
+        Network network = context.network();
+        List<String> joiners = names(JoinerRevisions.onChange(context).stream());
+        List<String> liveOnStable =
+                names(
+                        network
+                                .masternodes(one ->
+                                        network.isUp(one)
+                                                && LostMasternodes.isOnStable(context, one))
+                                .stream());
+        List<String> up =
+                names(UnprovenVoters.of(context).excused().stream().filter(network::isUp));
+        ChainStatus before = context.input().previous().chain();
+        boolean haveSeatsChanged = before != null && before.members() != network.quorum().members();
+        return PartialDecision.of(
+                        context,
+                        state ->
+                                (haveSeatsChanged ? state.noteChangeOfSeats() : state)
+                                        .addUnproven(joiners)
+                                        .noteLiveOnStable(liveOnStable)
+                                        .lose(List.of(), up))
+                .then(next -> afterReturn(next, up));
+    }
+
+    /** Starts the gates again if they now check one of these masternodes, whose excuse has ended. */
+    static PartialDecision afterReturn(ReconcileContext context, List<String> back) {
+        if (back.isEmpty() || context.phase() instanceof RolloutPhase.BeforeWaves) {
+            return PartialDecision.of(context);
+        }
+        boolean areAllChecked = Scopes.current(context).outdated(context.network()).isEmpty();
+        return areAllChecked
+                        || back.stream().anyMatch(UnprovenVoters.of(context).toCheck()::contains)
+                ? PartialDecision.of(context, RolloutState::restartGates)
+                : PartialDecision.of(context);
+    }
+
+    /** Records that these masternodes are about to get the change. Each one gets the whole deadline. */
+    static PartialDecision beforeAssigning(ReconcileContext context, List<String> names) {
+        return context.isUndoing() || context.proof().unproven().containsAll(names)
+                ? PartialDecision.of(context)
+                : PartialDecision.of(context, state -> state.addUnproven(names).restartGates());
+    }
+
+    /** Records what gates that have just passed prove. */
+    static PartialDecision record(ReconcileContext context, GateContext gates) {
+        UnprovenVoters unproven = UnprovenVoters.of(context);
+        Set<String> unsigned = unproven.unsigned();
+        List<Masternode> signers =
+                context.network()
+                        .masternodes(one ->
+                                unsigned.contains(one.name()) && FirstBlock.isSigned(gates, one));
+        List<String> proven = unproven.provenBy(gates.checked(), signers);
+        return PartialDecision.of(
+                context,
+                state -> (signers.isEmpty() ? state : state.noteFirstBlock()).prove(proven));
+    }
+
+    /**
+     * Has the gates check the unproven voters while no wave does. They wait for a block, since nothing else can continue. Leaves the next move open if there is no such voter.
+     */
+    static PartialDecision checkWhileWaiting(ReconcileContext context) {
+        UnprovenVoters unproven = UnprovenVoters.of(context);
+        Set<String> checked = unproven.toCheck();
+        List<Masternode> members =
+                context.network().masternodes(one -> checked.contains(one.name()));
+        if (members.stream().noneMatch(context.network()::isVoter)) {
+            return PartialDecision.of(context);
+        }
+        GateContext gates = GateChecks.of(context, checked, false, unproven.unsigned());
+        PartialDecision passed =
+                GateChecks.sample(context, gates)
+                        .then(next -> record(next, gates))
+                        .then(next -> GateChecks.announcePass(next, names(members.stream())))
+                        .then(next -> PartialDecision.of(next, RolloutState::restartGates));
+        return passed.then(next ->
+                next.current().upgrading().isEmpty()
+                        ? PartialDecision.of(next).to(new Move.NextWave())
+                        : PartialDecision.of(next));
+    }
+
+    private static List<String> names(Stream<Masternode> masternodes) {
+        return masternodes.map(Masternode::name).toList();
+    }
+}

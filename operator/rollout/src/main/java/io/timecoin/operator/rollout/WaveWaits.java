@@ -1,0 +1,97 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.PartialDecision;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Scopes;
+import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * The waits in which no masternode can be restarted. The gates check the unproven voters meanwhile. Apart from that, such a wait has a deadline only if an upgraded masternode is
+ * not live; the failure of another one is not the revision's fault.
+ */
+final class WaveWaits {
+    private WaveWaits() {}
+
+    /** Waits because the disruption budget is used up, or reserved for a removal. */
+    static PartialDecision forBudget(ReconcileContext context) {
+        return RemovalPrecedence.awaited(context)
+                .or(() -> RemovalPrecedence.underWay(context))
+                .or(() -> RemovalPrecedence.joiningCanaries(context))
+                .map(removal -> forOthers(context, removal))
+                .orElseGet(() -> unlessOwnFault(context, WaveWaits::forVoters));
+    }
+
+    /** Waits for something that the revision has not caused. */
+    static PartialDecision forOthers(ReconcileContext context, Obstacle what) {
+        return unlessOwnFault(context, next -> withoutDeadline(next, what));
+    }
+
+    private static PartialDecision unlessOwnFault(
+            ReconcileContext context, Function<ReconcileContext, PartialDecision> wait) {
+        String target = context.target().id();
+        Network network = context.network();
+        boolean ownFault =
+                network.masternodes(Scopes.gated(context, target)).stream()
+                        .anyMatch(one ->
+                                one.isAssigned(target)
+                                        && !network.isUp(one)
+                                        && !context.current().excused().contains(one.name()));
+        return Proofs.checkWhileWaiting(context)
+                .then(next ->
+                        ownFault
+                                ? ProgressDeadline.waitOrFail(next, QuorumBudget.obstacle(network))
+                                : wait.apply(next));
+    }
+
+    /** An excused voter that stays down on the change does not fail it, but nothing will end the wait without the owner. */
+    private static PartialDecision forVoters(ReconcileContext context) {
+        Network network = context.network();
+        Obstacle shortage =
+                new Obstacle(
+                        QuorumBudget.describeShortage(network),
+                        QuorumBudget.votersNotLive(network));
+        List<String> blocking =
+                UnprovenVoters.of(context).excused().stream()
+                        .filter(one -> network.isVoter(one) && !isAway(context, one))
+                        .map(Masternode::name)
+                        .toList();
+        if (blocking.isEmpty()) {
+            return withoutDeadline(context, shortage);
+        }
+        Duration patience = context.input().spec().rollout().progressDeadline().duration();
+        Instant since = Objects.requireNonNullElse(context.timers().blockedSince(), context.now());
+        PartialDecision blocked =
+                PartialDecision.of(context, state -> state.suspendDeadline().block());
+        if (!context.now().isAfter(since.plus(patience))) {
+            return blocked.waitFor(shortage);
+        }
+        String stalled =
+                "the change has not brought %s back in %s; %s"
+                        .formatted(
+                                MessageText.abbreviate(blocking),
+                                MessageText.of(patience),
+                                shortage.message());
+        return blocked.waitFor(
+                new Obstacle(stalled, blocking), WaitReason.PROGRESS_DEADLINE_EXCEEDED);
+    }
+
+    private static boolean isAway(ReconcileContext context, Masternode voter) {
+        return voter.isGone() && context.current().lostMasternodes().contains(voter.name());
+    }
+
+    private static PartialDecision withoutDeadline(ReconcileContext context, Obstacle what) {
+        return PartialDecision.of(context, state -> state.suspendDeadline().unblock())
+                .waitFor(what);
+    }
+}

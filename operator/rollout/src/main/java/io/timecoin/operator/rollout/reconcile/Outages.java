@@ -1,0 +1,87 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Health;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.network.Revision;
+import java.time.Duration;
+
+/** Tells a masternode that is merely away, and will return as it was, from one that its revision keeps down. */
+public final class Outages {
+    /** A healthy node has its first connection within seconds of its start. */
+    private static final Duration START_TIME = Duration.ofMinutes(1);
+
+    private Outages() {}
+
+    /**
+     * Whether it is down on the stable revision only because its Pod or host is gone, or has just returned. One that {@code timenet stop} keeps down is not away, because its wave starts it.
+     */
+    public static boolean isAwayOnStable(ReconcileContext context, Masternode masternode) {
+        boolean isAway =
+                switch (masternode.container()) {
+                    case ContainerState.Running() ->
+                            !hadTimeToStart(context, masternode)
+                                    && masternode
+                                            .instance()
+                                            .filter(running -> running.restarts() == 0)
+                                            .isPresent();
+                    case ContainerState.Waiting waiting ->
+                            !waiting.hasCrashed() && !isBroken(context, masternode);
+                    case ContainerState.Stopped(String reason) ->
+                            !reason.equals(ContainerState.STOPPED_BY_OWNER);
+                    case ContainerState.Refused _ -> false;
+                };
+        return isAway
+                && context.network().isDown(masternode)
+                && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
+    }
+
+    /** Whether it crashes or hangs, or its Pod cannot be scheduled or started. */
+    public static boolean isBroken(ReconcileContext context, Masternode masternode) {
+        return masternode.isInCrashLoop()
+                || masternode.cannotStart()
+                || (masternode.container() instanceof ContainerState.Waiting waiting
+                        && waiting.isUnschedulable())
+                || (isIsolated(context, masternode) && masternode.status().isEmpty());
+    }
+
+    /** Whether it has had the time to start, is not rebuilding its data, and is connected with no masternode. */
+    public static boolean isIsolated(ReconcileContext context, Masternode masternode) {
+        return masternode.container() instanceof ContainerState.Running
+                && hadTimeToStart(context, masternode)
+                && !(masternode.health() instanceof Health.Starting)
+                && !context.network().connections().isSeen(masternode.name());
+    }
+
+    /** Whether nothing shows that its node works: it does not answer, its Pod is not ready, and no masternode is connected with it. */
+    public static boolean isSilent(Network network, Masternode masternode) {
+        return masternode.health() instanceof Health.Unreachable
+                && !masternode.ready()
+                && !network.connections().isSeen(masternode.name());
+    }
+
+    /**
+     * Whether there is no block production to protect. A chain counts as halted only if nodes report it, so this adds the one on which an unproven change has silenced them.
+     */
+    public static boolean haveStoppedChain(ReconcileContext context) {
+        Network network = context.network();
+        int silenced =
+                network.masternodes(one ->
+                                network.isVoter(one)
+                                        && network.liveness(one) == NodeLiveness.UNKNOWN
+                                        && context.proof().unproven().contains(one.name())
+                                        && hadTimeToStart(context, one)
+                                        && isSilent(network, one))
+                        .size();
+        return context.input().isHalted() || silenced > network.quorum().faultTolerance();
+    }
+
+    private static boolean hadTimeToStart(ReconcileContext context, Masternode masternode) {
+        return masternode
+                .instance()
+                .filter(running -> !context.now().isBefore(running.startedAt().plus(START_TIME)))
+                .isPresent();
+    }
+}

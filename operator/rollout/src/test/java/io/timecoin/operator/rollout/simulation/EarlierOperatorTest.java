@@ -1,0 +1,67 @@
+package io.timecoin.operator.rollout.simulation;
+
+import static io.timecoin.operator.rollout.simulation.ObservedRollout.voters;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Decision;
+import io.timecoin.operator.rollout.network.Revision;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** A rollout continues from a status without the fields that operators before 1.6.0 do not write. */
+class EarlierOperatorTest {
+    @Test
+    void aWaveThatItHasPassedIsProof() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "10m")).upgrade(Behaviour.GOOD);
+        long height = rollout.untilChanged(2).network.height();
+
+        storeAsEarlierOperator(rollout, status -> status);
+
+        assertThat(rollout.untilChanged(4).network.height()).isEqualTo(height);
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void itsFirstWaveStillNeedsABlock() {
+        ObservedRollout rollout =
+                new ObservedRollout(voters(4, "10m"))
+                        .upgrade(Behaviour.NEVER_SIGNS)
+                        .untilChanged(1);
+
+        storeAsEarlierOperator(rollout, status -> status);
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(rollout.mostChanged()).isEqualTo(1);
+    }
+
+    @Test
+    void aVoterThatItHasExcusedIsGated() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
+        rollout.network.crashOn("gold-2", Revision.of(rollout.scenario.spec()).id()::equals);
+        rollout.run(Duration.ofSeconds(30)).upgrade(Behaviour.NEVER_SIGNS).untilChanged(1);
+
+        storeAsEarlierOperator(rollout, status -> status.upgrading(List.of()).deadlineAt(null));
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(rollout.mostChanged()).isEqualTo(1);
+    }
+
+    private static void storeAsEarlierOperator(
+            ObservedRollout rollout, UnaryOperator<RolloutStatus.Builder> change) {
+        FakeOperator operator = rollout.scenario.operator;
+        FakeOperator.Read read = operator.read();
+        RolloutStatus earlier =
+                change.apply(rollout.scenario.rollout().toBuilder())
+                        .proof(null)
+                        .timers(null)
+                        .rebuilds(List.of())
+                        .build();
+        Decision decision = operator.decide(rollout.scenario.resource(), read);
+        operator.store(
+                read, decision.withStatus(read.status().toBuilder().rollout(earlier).build()));
+    }
+}
