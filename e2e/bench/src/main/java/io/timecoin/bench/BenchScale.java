@@ -125,11 +125,12 @@ final class BenchScale extends Benchmark {
                     Duration.parse(figures[1]),
                     Duration.parse(figures[2]));
         }
+        ofSize.add("simulated upgrade until its last wave has passed", profile.total());
         ofSize.add(
-                "simulated upgrade until its last wave has passed",
+                "simulated upgrade without the wait for the first block",
                 "s",
                 MetricTarget.atMost(Samples.seconds(MAX_SIMULATED_TIME)),
-                Samples.seconds(profile.total()));
+                Samples.seconds(profile.withoutFirstBlock()));
         ofSize.add("simulated upgrade", profile, ofSize.masternodes());
     }
 }

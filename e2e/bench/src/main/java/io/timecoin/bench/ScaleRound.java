@@ -166,7 +166,7 @@ final class ScaleRound {
         Thread.sleep(Duration.between(now(), begin));
     }
 
-    /** Returns the time until the last wave has passed. The final gate is left out: it waits for 10-minute blocks. */
+    /** Returns the time until the last wave has passed, without the first block and the final gate, which wait for 10-minute blocks. */
     private Duration upgrade(String title, String image, String strategy) throws IOException {
         Path file = writeManifest(image, "strategy: " + strategy);
         Instant start = now();
@@ -187,6 +187,9 @@ final class ScaleRound {
                 samples.add(title + " replaces all", Duration.between(start, now()));
                 await(watch::hasPassed, poll, () -> "the last wave");
                 samples.add(title + " until its last wave has passed", watch.profile().total());
+                samples.add(
+                        title + " without the wait for the first block",
+                        watch.profile().withoutFirstBlock());
             } finally {
                 command.destroy();
                 samples.add(title, watch.profile(), Runtime.getRuntime().availableProcessors());
@@ -194,7 +197,7 @@ final class ScaleRound {
                 samples.add(title + ", CPU of the supervisor", watch.supervisorCpu());
             }
             addBlocks(title, watch, heightAt(start) + 1);
-            return watch.profile().total();
+            return watch.profile().withoutFirstBlock();
         }
     }
 

@@ -18,7 +18,9 @@ public enum WavePhase {
     /** A new process has all its connections, but is not ready. */
     SYNCING,
     /** All are ready, and a gate did not pass at the last poll. */
-    GATES;
+    GATES,
+    /** The other gates pass, and the wave waits for the first block that voters with the change have signed. */
+    FIRST_BLOCK;
 
     /** Returns the phase of a new process with this status, in a network of this many masternodes. */
     public static WavePhase ofRestarted(NodeStatus status, int masternodes) {
@@ -29,6 +31,6 @@ public enum WavePhase {
     }
 
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

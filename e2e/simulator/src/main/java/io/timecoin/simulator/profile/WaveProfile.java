@@ -29,6 +29,11 @@ public final class WaveProfile {
         return idle.isNegative() ? Duration.ZERO : idle;
     }
 
+    /** Returns the time of the waves themselves. The wait for the first block only depends on when the rollout began. */
+    public Duration withoutFirstBlock() {
+        return total().minus(time(WavePhase.FIRST_BLOCK));
+    }
+
     public Duration total() {
         return times.values().stream().reduce(Duration.ZERO, Duration::plus);
     }

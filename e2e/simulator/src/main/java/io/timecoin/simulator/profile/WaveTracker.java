@@ -2,6 +2,7 @@ package io.timecoin.simulator.profile;
 
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.gates.FirstBlock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,6 +30,9 @@ public final class WaveTracker {
         if (slowest == WavePhase.OBSERVER
                 && String.valueOf(rollout.waitingFor()).startsWith(WAITS_FOR_BLOCK)) {
             return WavePhase.BLOCK;
+        }
+        if (slowest == WavePhase.GATES && FirstBlock.isAwaited(rollout)) {
+            return WavePhase.FIRST_BLOCK;
         }
         boolean lacksOnlyPolls =
                 rollout.baseline() == null || rollout.gates().stream().allMatch(GateStatus::passed);

@@ -66,8 +66,12 @@ class WaveProfileTest {
                                 WavePhase.STOPPING,
                                 WavePhase.STARTING,
                                 WavePhase.CONNECTING,
-                                WavePhase.GATES))
+                                WavePhase.GATES,
+                                WavePhase.FIRST_BLOCK))
                 .allSatisfy(phase -> assertThat(profile.time(phase)).as("%s", phase).isPositive());
+        assertThat(profile.withoutFirstBlock())
+                .as("the upgrade begins just after a block")
+                .isLessThan(profile.time(WavePhase.FIRST_BLOCK));
     }
 
     private WavePhase phase(WavePhase ofA, WavePhase ofB) {

@@ -1,0 +1,111 @@
+package io.timecoin.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.gates.FirstBlock;
+import io.timecoin.timenet.state.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With a long block interval, an upgrade waits for one block in its first wave, and for none in the others. */
+class FirstBlockIT {
+    /** The shortest interval at which waves pass on heartbeats. */
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(61);
+
+    private static final String VERSION = "1.6.1";
+    private static final String IMAGE = "time-node:" + VERSION;
+
+    private final Timenet timenet;
+    private final List<Node> nodes;
+
+    FirstBlockIT(@TempDir Path folder) {
+        timenet = new Timenet(folder);
+        nodes = timenet.nodes(4);
+    }
+
+    @AfterEach
+    void takeDown() {
+        timenet.down();
+    }
+
+    @Test
+    void noSecondVoterGetsTheChangeBeforeABlockAndTheOthersNeedNone() throws IOException {
+        timenet.up(manifest()).succeeded();
+
+        try (StartedCommand _ = timenet.start("upgrade", "--image", IMAGE)) {
+            RolloutStatus waiting = await("the wait for the first block", FirstBlock::isAwaited);
+            NodeStatus first = byStart().getLast();
+            Instant due = slotAfter(first.startedAt());
+            assertThat(waiting.wave()).isOne();
+            assertThat(waiting.waitingFor()).contains("due at " + due);
+
+            await("the final gate", rollout -> rollout.step() != RolloutStep.UPGRADING);
+            List<NodeStatus> upgraded = byStart();
+            assertThat(upgraded).extracting(NodeStatus::version).containsOnly(VERSION);
+            List<Instant> slots =
+                    upgraded.stream().skip(1).map(node -> slotAfter(node.startedAt())).toList();
+            assertThat(slots)
+                    .as("the slots before which the other voters started")
+                    .allMatch(due::isBefore);
+            assertThat(slots.stream().distinct())
+                    .as("two waves between two blocks")
+                    .hasSizeLessThan(slots.size());
+        }
+    }
+
+    /** One block ends the first start, so the upgrade begins just after a block. */
+    private Path manifest() throws IOException {
+        String yaml =
+                Files.readString(timenet.testnet())
+                        .replace(
+                                "blockInterval: 2s",
+                                "blockInterval: " + BLOCK_INTERVAL.toSeconds() + "s")
+                        .replace("    gates:\n", "    gates:\n      blocks: {minAdvance: 1}\n");
+        return Files.writeString(timenet.file("network.yaml"), yaml);
+    }
+
+    /** Waits for a state of the upgrade, and fails if the upgrade fails or its waves end without it. */
+    private RolloutStatus await(String what, Predicate<RolloutStatus> condition) {
+        NetworkFolder network = new NetworkFolder(timenet.stateFolder());
+        RolloutStatus found =
+                Eventually.find(
+                        what,
+                        () ->
+                                Optional.ofNullable(network.status().rollout())
+                                        .filter(rollout -> rollout.image().equals(IMAGE))
+                                        .filter(
+                                                condition.or(rollout ->
+                                                        rollout.step() != RolloutStep.UPGRADING)));
+        assertThat(found.failure()).isNull();
+        assertThat(found).as(what).matches(condition);
+        return found;
+    }
+
+    private List<NodeStatus> byStart() {
+        return nodes.stream()
+                .map(node -> Eventually.find("an answer from " + node, node::status))
+                .sorted(Comparator.comparing(NodeStatus::startedAt))
+                .toList();
+    }
+
+    /** Returns when the first slot after this time opens. */
+    private Instant slotAfter(Instant time) {
+        Instant head = byStart().getFirst().chain().headTime().orElseThrow();
+        long slots =
+                Math.floorDiv(Duration.between(head, time).toMillis(), BLOCK_INTERVAL.toMillis());
+        return head.plus(BLOCK_INTERVAL.multipliedBy(slots + 1));
+    }
+}
