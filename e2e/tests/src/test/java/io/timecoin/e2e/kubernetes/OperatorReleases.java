@@ -32,6 +32,17 @@ record OperatorReleases(TestCluster cluster, TestNetwork network) {
         awaitReconcile(6);
     }
 
+    /** Stops every replica, until the next upgrade or rollback. */
+    void stop() {
+        cluster.kubectl(
+                "-n",
+                TestCluster.OPERATOR_NAMESPACE,
+                "scale",
+                "deployment/time-operator",
+                "--replicas=0");
+        Eventually.await("the operator to stop", () -> cluster.operatorPods().isEmpty());
+    }
+
     private void installPrevious() {
         cluster.installOperator(PreviousRelease.require().checkout().resolve("manifests"));
         awaitImage("time-operator:" + PreviousRelease.VERSION);

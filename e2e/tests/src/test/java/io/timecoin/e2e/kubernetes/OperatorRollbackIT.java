@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
+import io.timecoin.crds.v1alpha1.status.RolloutRecord;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.PreviousRelease;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A network of the previous release sees no restart and keeps its volumes while its operator is upgraded and rolled back,
- * with Kubernetes' own garbage collector. It runs near the end, because it does not put the shared operator back.
+ * with Kubernetes' own garbage collector, and a rollout survives either change. It runs near the end, because it does not put the shared operator back.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
@@ -73,6 +78,38 @@ class OperatorRollbackIT {
         network.kubectl("delete", "tnet", "testnet");
         Eventually.await("the Pods to go", () -> network.pods().isEmpty());
         assertThat(volumes()).isEqualTo(volumes);
+    }
+
+    @Test
+    void eachOperatorFinishesARolloutThatTheOtherBegan(@TempDir Path folder) {
+        CurrentRelease release = CurrentRelease.get();
+        cluster.load(List.of(release.archive("time-operator"), release.archive("time-node")));
+        OperatorReleases operator = new OperatorReleases(cluster, network);
+        operator.startOnPrevious(network.yaml("Delete"), folder);
+
+        handOverInSecondWave(operator, release.image("time-node"), () -> operator.upgrade(release));
+        handOverInSecondWave(operator, PreviousRelease.NODE_IMAGE, operator::rollBack);
+
+        network.assertOneHash();
+    }
+
+    private void handOverInSecondWave(
+            OperatorReleases operator, String image, Runnable startTheOther) {
+        network.upgradeTo(image);
+        network.await(
+                "in the second wave",
+                status -> status.rollout().image().equals(image) && status.rollout().wave() >= 2);
+        operator.stop();
+        RolloutStatus begun = network.status().rollout();
+        assertThat(begun.step()).isEqualTo(RolloutStep.UPGRADING);
+
+        startTheOther.run();
+
+        RolloutRecord ended = TestNetwork.lastRollout(network.awaitComplete());
+        assertThat(ended.startedAt()).isEqualTo(begun.startedAt());
+        assertThat(ended.outcome()).isEqualTo(RolloutOutcome.COMPLETE);
+        assertThat(ended.waves()).isEqualTo(4);
+        assertThat(network.status().image()).isEqualTo(image);
     }
 
     private void awaitOwnedByNetwork() {
