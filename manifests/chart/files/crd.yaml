@@ -2881,10 +2881,13 @@ spec:
                         description: True if masternodes answered when the rollout
                           began, and none of them approved payments.
                         type: boolean
-                      seatsChangedAt:
-                        description: Height at which the number of voters last changed
-                          during the rollout. Only later blocks prove a change.
-                        type: integer
+                      seatedAt:
+                        additionalProperties:
+                          type: integer
+                        description: Height at which each masternode was seated during
+                          the rollout. Only its signature of a later block proves
+                          the change.
+                        type: object
                       unproven:
                         description: Masternodes that were given the change, and have
                           yet to pass the gates while live or to show a signed block.
@@ -2978,9 +2981,8 @@ spec:
                         format: date-time
                         type: string
                       decidedAt:
-                        description: A recent reconcile, recorded while a limit is
-                          running. A longer gap after it does not count towards that
-                          limit.
+                        description: The time of a recent reconcile. A long gap after
+                          it does not count towards the deadline.
                         format: date-time
                         type: string
                       quorumSince:

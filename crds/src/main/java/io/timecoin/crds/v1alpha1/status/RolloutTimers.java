@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @ApiBlock
 public record RolloutTimers(
         @JsonPropertyDescription(
-                        "A recent reconcile, recorded while a limit is running. A longer gap after it does not count towards that limit.")
+                        "The time of a recent reconcile. A long gap after it does not count towards the deadline.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant decidedAt,
         @JsonPropertyDescription("When the running deadline began.")

@@ -13,7 +13,6 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -86,12 +85,10 @@ final class GateChecks {
         ProofStatus proof = context.proof();
         return new GateDemands(
                 signers,
-                Objects.requireNonNullElse(proof.seatsChangedAt(), 0L),
+                proof.seatedAt(),
                 Optional.ofNullable(proof.firstBlock())
                         .filter(_ -> context.current().missedSlots() == 0),
-                context.current().strategy() == RolloutStrategy.ALL_AT_ONCE
-                        && context.stable().isPresent()
-                        && proof.paymentsWereStopped() == null);
+                context.stable().isPresent() && !proof.paymentsWereStopped());
     }
 
     /** Names the masternodes that match and that the gates check, unless they are excused. */

@@ -135,7 +135,9 @@ final class LostMasternodes {
                 .masternodes(one -> one.container() instanceof ContainerState.Stopped)
                 .stream()
                 .filter(one ->
-                        rollout.upgrading().contains(one.name())
+                        (rollout.upgrading().contains(one.name())
+                                        || (!context.isRollback()
+                                                && context.proof().unproven().contains(one.name())))
                                 && !rollout.lostMasternodes().contains(one.name()))
                 .filter(one ->
                         !isOnStable(context, one)
@@ -149,7 +151,7 @@ final class LostMasternodes {
         return context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
     }
 
-    /** One that has come back on the change, and has not reached any peer for a minute, is no longer waiting for its host. */
+    /** One whose host is back, and that reaches no peer or never syncs on the change, is not waiting for its host. */
     private static boolean isStillAway(ReconcileContext context, String name) {
         return context.network()
                 .find(name)
@@ -157,7 +159,8 @@ final class LostMasternodes {
                 .filter(one ->
                         isOnStable(context, one)
                                 || !one.runs(context.target().id())
-                                || !Outages.isIsolated(context, one))
+                                || !(Outages.isIsolated(context, one)
+                                        || Outages.neverComesUp(context, one)))
                 .isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -14,6 +15,7 @@ import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -37,19 +39,39 @@ final class Proofs {
                                 .stream());
         List<String> up =
                 names(UnprovenVoters.of(context).excused().stream().filter(network::isUp));
-        ChainStatus before = context.input().previous().chain();
-        boolean haveSeatsChanged = before != null && before.members() != network.quorum().members();
+        List<String> seated =
+                names(network.masternodes(one -> isJustSeated(context, one)).stream());
         return PartialDecision.of(
                         context,
                         state ->
-                                (haveSeatsChanged ? state.noteChangeOfSeats() : state)
-                                        .addUnproven(joiners)
+                                state.addUnproven(joiners)
+                                        .noteSeated(seated)
                                         .noteLiveOnStable(liveOnStable)
                                         .lose(List.of(), up))
-                .then(next -> afterReturn(next, up));
+                .then(next ->
+                        afterReturn(next, Stream.concat(up.stream(), seated.stream()).toList()));
     }
 
-    /** Starts the gates again if they now check one of these masternodes, whose excuse has ended. */
+    /** Whether it votes, and was a standby or about to register when the status was stored. */
+    private static boolean isJustSeated(ReconcileContext context, Masternode masternode) {
+        boolean wasStandby =
+                Optional.ofNullable(context.input().previous().chain())
+                        .map(ChainStatus::seats)
+                        .stream()
+                        .flatMap(seats -> seats.waiting().stream())
+                        .anyMatch(standby ->
+                                context.network()
+                                        .nodeId(masternode)
+                                        .equals(Optional.of(standby.nodeId())));
+        return context.network().isVoter(masternode)
+                && !context.proof().seatedAt().containsKey(masternode.name())
+                && (wasStandby
+                        || context.input()
+                                .scalingStep(masternode)
+                                .equals(Optional.of(ScalingStep.JOINING)));
+    }
+
+    /** Starts the gates again if they now check one of these masternodes, which has come up or been seated. */
     static PartialDecision afterReturn(ReconcileContext context, List<String> back) {
         if (back.isEmpty() || context.phase() instanceof RolloutPhase.BeforeWaves) {
             return PartialDecision.of(context);
@@ -61,11 +83,23 @@ final class Proofs {
                 : PartialDecision.of(context);
     }
 
-    /** Records that these masternodes are about to get the change. Each one gets the whole deadline. */
+    /** Records that these masternodes are about to get the change. Each one gets the whole deadline, and one that is up by now needs no excuse. */
     static PartialDecision beforeAssigning(ReconcileContext context, List<String> names) {
-        return context.isUndoing() || context.proof().unproven().containsAll(names)
-                ? PartialDecision.of(context)
-                : PartialDecision.of(context, state -> state.addUnproven(names).restartGates());
+        if (context.isUndoing()) {
+            return PartialDecision.of(context);
+        }
+        Network network = context.network();
+        List<String> up =
+                names(
+                        network
+                                .masternodes(one -> names.contains(one.name()) && network.isUp(one))
+                                .stream());
+        boolean areKnown = context.proof().unproven().containsAll(names);
+        return PartialDecision.of(
+                context,
+                state ->
+                        (areKnown ? state : state.addUnproven(names).restartGates())
+                                .lose(List.of(), up));
     }
 
     /** Records what gates that have just passed prove. */
@@ -83,14 +117,21 @@ final class Proofs {
     }
 
     /**
-     * Has the gates check the unproven voters while no wave does. They wait for a block, since nothing else can continue. Leaves the next move open if there is no such voter.
+     * Has the gates check the unproven voters and standbys while no wave does. They wait for a block, since nothing else can continue. Leaves the next move open if they can prove none.
      */
     static PartialDecision checkWhileWaiting(ReconcileContext context) {
         UnprovenVoters unproven = UnprovenVoters.of(context);
         Set<String> checked = unproven.toCheck();
         List<Masternode> members =
                 context.network().masternodes(one -> checked.contains(one.name()));
-        if (members.stream().noneMatch(context.network()::isVoter)) {
+        Set<String> provable =
+                Set.copyOf(
+                        unproven.provenBy(
+                                checked,
+                                members.stream().filter(context.network()::isVoter).toList()));
+        if (members.stream()
+                .noneMatch(one ->
+                        context.network().isRegistered(one) && provable.contains(one.name()))) {
             return PartialDecision.of(context);
         }
         GateContext gates = GateChecks.of(context, checked, false, unproven.unsigned());

@@ -78,14 +78,17 @@ final class RevisionFaults {
                 || !context.network().hasOwnQuorum()) {
             return Optional.empty();
         }
-        // A chain that catches up is overdue all the time, so each block starts the wait again.
-        Instant advanced = Objects.requireNonNullElse(chain.advancedAt(), quorumSince);
+        // Every block looks overdue while the chain catches up, or if the operator's clock is
+        // ahead.
+        Instant expected =
+                Objects.requireNonNullElse(chain.advancedAt(), quorumSince)
+                        .plus(context.input().blockInterval());
         return context.network()
                 .headSlot()
                 .map(head -> head.plus(context.input().blockInterval()))
                 .filter(due -> !due.isBefore(rollout.startedAt()))
                 .filter(due ->
-                        Stream.of(due, quorumSince, advanced)
+                        Stream.of(due, quorumSince, expected)
                                 .allMatch(since ->
                                         !context.now().isBefore(since.plus(NO_BLOCK_LIMIT))))
                 .map(due ->

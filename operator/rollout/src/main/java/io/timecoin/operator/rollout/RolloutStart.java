@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.PreflightStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
@@ -100,6 +101,11 @@ final class RolloutStart {
 
     /** Chooses the strategy, or waits for the preflight, or while the chain's liveness is in doubt. */
     static PartialDecision decideStrategy(ReconcileContext context) {
+        if (context.phase() instanceof RolloutPhase.Preflight(PreflightStatus checks)
+                && Preflight.awaitsPull(checks)) {
+            // An image that no host can pull cures no halt, and would make a short one long.
+            return Preflight.evaluate(context);
+        }
         if (needsNoBlocks(context)) {
             return PartialDecision.of(context, state -> state.excuseNone(!isFirstStart(context)))
                     .then(next -> Preflight.skip(next, "the chain has halted"))

@@ -3,11 +3,11 @@ package io.timecoin.operator.rollout;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.Obstacle;
+import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Scopes;
-import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
@@ -62,8 +62,14 @@ final class WaveWaits {
                         QuorumBudget.describeShortage(network),
                         QuorumBudget.votersNotLive(network));
         List<String> blocking =
-                UnprovenVoters.of(context).excused().stream()
-                        .filter(one -> network.isVoter(one) && !isAway(context, one))
+                network
+                        .masternodes(one ->
+                                network.isVoter(one)
+                                        && network.isDown(one)
+                                        && one.isAssigned(context.target().id())
+                                        && context.current().excused().contains(one.name())
+                                        && !isAway(context, one))
+                        .stream()
                         .map(Masternode::name)
                         .toList();
         if (blocking.isEmpty()) {
@@ -77,7 +83,7 @@ final class WaveWaits {
             return blocked.waitFor(shortage);
         }
         String stalled =
-                "the change has not brought %s back in %s; %s"
+                "%s stayed down for %s, and no other voter can restart; %s"
                         .formatted(
                                 MessageText.abbreviate(blocking),
                                 MessageText.of(patience),
@@ -87,7 +93,8 @@ final class WaveWaits {
     }
 
     private static boolean isAway(ReconcileContext context, Masternode voter) {
-        return voter.isGone() && context.current().lostMasternodes().contains(voter.name());
+        return Outages.isAwayOnStable(context, voter)
+                || (voter.isGone() && context.current().lostMasternodes().contains(voter.name()));
     }
 
     private static PartialDecision withoutDeadline(ReconcileContext context, Obstacle what) {

@@ -58,7 +58,7 @@ enum RestingPhase {
         }
     }
 
-    /** A masternode that is still down when the next rollout begins would be excused, and its bad image would fail no gate. */
+    /** A masternode that still crashes when the next rollout begins gets the change first, and stalls a bad one instead of failing it. */
     private static void awaitWhole(TestCluster cluster, String reason) {
         cluster.awaitCondition("RolloutComplete", reason);
         cluster.awaitTrue(

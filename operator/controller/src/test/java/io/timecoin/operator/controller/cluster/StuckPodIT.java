@@ -44,7 +44,7 @@ class StuckPodIT {
 
         @Test
         @Order(1)
-        void hungMasternodeAtTheOldRevisionIsReplacedFirst() {
+        void aPodThatDoesNotStartOnTheOldRevisionIsReplacedFirst() {
             cluster.nodes.breakHost("gold-0", true);
             cluster.await("one down", status -> isLive(status, 3));
             Pod stuck = pod(cluster, "gold-0");

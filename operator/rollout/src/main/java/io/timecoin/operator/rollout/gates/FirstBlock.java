@@ -67,6 +67,8 @@ public final class FirstBlock {
                 Baselines.heightAt(
                         context, voter.instance().map(Instance::startedAt).orElse(context.now()));
         long byBaseline = context.baseline().map(GateBaseline::height).orElse(bySlot);
-        return Math.max(Math.min(bySlot, byBaseline), context.demands().signedAbove());
+        return Math.max(
+                Math.min(bySlot, byBaseline),
+                context.demands().seatedAt().getOrDefault(voter.name(), 0L));
     }
 }

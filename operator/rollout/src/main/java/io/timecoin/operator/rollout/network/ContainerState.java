@@ -34,6 +34,11 @@ public sealed interface ContainerState {
             };
         }
 
+        /** Whether its Pod is being deleted, so that another one will follow. */
+        public boolean isTerminating() {
+            return name().equals("Terminating");
+        }
+
         /** Whether no host can take its Pod. */
         public boolean isUnschedulable() {
             return name().equals("Unschedulable");

@@ -4,6 +4,7 @@ import io.timecoin.crds.v1alpha1.status.ProofStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
+import io.timecoin.operator.rollout.network.Masternode;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 final class EarlierOperators {
     private EarlierOperators() {}
 
-    /** Adds the proof. The waves that the earlier operator has passed count, except for the masternodes that it did not check. */
+    /** Adds the proof. The waves that the earlier operator has passed count, except for the masternodes that it did not check. After a failure, the status does not tell which those are. */
     static RolloutStatus withProof(RolloutStatus stored, ReconcileInput input) {
         if (stored.proof() != null
                 || stored.step() == RolloutStep.COMPLETE
@@ -20,7 +21,9 @@ final class EarlierOperators {
         }
         List<String> wave = Promotions.hold(stored).isPresent() ? List.of() : stored.upgrading();
         Stream<String> unchecked =
-                Stream.concat(stored.excused().stream(), stored.failedMasternodes().stream())
+                (stored.failure() == null
+                                ? stored.excused().stream()
+                                : input.network().masternodes().stream().map(Masternode::name))
                         .filter(name -> !isOnStable(name, input));
         List<String> downOnStable =
                 stored.excused().stream()

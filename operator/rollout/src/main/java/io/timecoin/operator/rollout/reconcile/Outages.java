@@ -1,5 +1,6 @@
 package io.timecoin.operator.rollout.reconcile;
 
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -22,11 +23,7 @@ public final class Outages {
         boolean isAway =
                 switch (masternode.container()) {
                     case ContainerState.Running() ->
-                            !hadTimeToStart(context, masternode)
-                                    && masternode
-                                            .instance()
-                                            .filter(running -> running.restarts() == 0)
-                                            .isPresent();
+                            hasJustLostHost(masternode) || isReturning(context, masternode);
                     case ContainerState.Waiting waiting ->
                             !waiting.hasCrashed() && !isBroken(context, masternode);
                     case ContainerState.Stopped(String reason) ->
@@ -38,19 +35,51 @@ public final class Outages {
                 && context.stable().map(Revision::id).filter(masternode::hasTemplateOf).isPresent();
     }
 
-    /** Whether it crashes or hangs, or its Pod cannot be scheduled or started. */
+    /** Kubernetes needs most of a minute to notice a dead host, and calls its Pods ready until then. */
+    private static boolean hasJustLostHost(Masternode masternode) {
+        return masternode.ready() && masternode.health() instanceof Health.Unreachable;
+    }
+
+    private static boolean isReturning(ReconcileContext context, Masternode masternode) {
+        return masternode.instance().filter(running -> running.restarts() == 0).isPresent()
+                && !isBroken(context, masternode);
+    }
+
+    /** Whether its node has run for {@code progressDeadline}, which is the time that any node gets to sync, and is still down. */
+    public static boolean neverComesUp(ReconcileContext context, Masternode masternode) {
+        return masternode.container() instanceof ContainerState.Running
+                && !hasJustLostHost(masternode)
+                && context.network().isDown(masternode)
+                && isOlderThan(
+                        context,
+                        masternode,
+                        context.input().spec().rollout().progressDeadline().duration());
+    }
+
+    /** Whether it crashes, hangs, has halted or never syncs, or its Pod cannot be scheduled or started. */
     public static boolean isBroken(ReconcileContext context, Masternode masternode) {
         return masternode.isInCrashLoop()
                 || masternode.cannotStart()
+                || masternode.status().flatMap(NodeStatus::halted).isPresent()
+                || neverComesUp(context, masternode)
                 || (masternode.container() instanceof ContainerState.Waiting waiting
-                        && waiting.isUnschedulable())
+                        && (waiting.isUnschedulable() || isStuck(context, masternode, waiting)))
                 || (isIsolated(context, masternode) && masternode.status().isEmpty());
+    }
+
+    /** A Pod whose volume cannot be mounted, or whose init container never ends, waits without an error. */
+    private static boolean isStuck(
+            ReconcileContext context, Masternode masternode, ContainerState.Waiting waiting) {
+        return !waiting.isTerminating()
+                && !waiting.hasCrashed()
+                && hadTimeToStart(context, masternode);
     }
 
     /** Whether it has had the time to start, is not rebuilding its data, and is connected with no masternode. */
     public static boolean isIsolated(ReconcileContext context, Masternode masternode) {
         return masternode.container() instanceof ContainerState.Running
                 && hadTimeToStart(context, masternode)
+                && !hasJustLostHost(masternode)
                 && !(masternode.health() instanceof Health.Starting)
                 && !context.network().connections().isSeen(masternode.name());
     }
@@ -79,9 +108,14 @@ public final class Outages {
     }
 
     private static boolean hadTimeToStart(ReconcileContext context, Masternode masternode) {
+        return isOlderThan(context, masternode, START_TIME);
+    }
+
+    private static boolean isOlderThan(
+            ReconcileContext context, Masternode masternode, Duration age) {
         return masternode
                 .instance()
-                .filter(running -> !context.now().isBefore(running.startedAt().plus(START_TIME)))
+                .filter(running -> !context.now().isBefore(running.startedAt().plus(age)))
                 .isPresent();
     }
 }

@@ -6,12 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.network.Health;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.PreflightResult;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -86,14 +92,52 @@ class BadChangeTest {
     }
 
     @Test
-    void soDoesOneWhosePodIsJustStarting() {
+    void soDoesOneThatIsStillSyncing() {
         ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
-        rollout.network.syncSlowly("gold-2", Duration.ofSeconds(30));
+        rollout.network.syncSlowly("gold-2", Duration.ofMinutes(2));
         rollout.network.start("gold-2");
-        rollout.run(Duration.ofSeconds(10));
+        rollout.run(Duration.ofSeconds(90));
 
         assertContained(rollout.upgrade(Behaviour.CRASHES), 1);
         assertThat(rollout.network.starts("gold-2")).isEqualTo(2);
+    }
+
+    @Test
+    void soDoesOneWhoseHostKubernetesDoesNotKnowToBeDead() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s")).run(Duration.ofMinutes(11));
+        Masternode before = rollout.network.observe("gold-2");
+        Masternode unreachable =
+                new Masternode(
+                        before.name(),
+                        before.pool(),
+                        before.tier(),
+                        before.assigned(),
+                        before.instance(),
+                        before.container(),
+                        before.ready(),
+                        before.zone(),
+                        new Health.Unreachable("no route to host"));
+        FakeOperator operator = rollout.scenario.operator;
+        rollout.network.breakHost("gold-2", true);
+        rollout.upgrade(Behaviour.CRASHES);
+
+        for (int second = 0; second < 20; second++) {
+            FakeOperator.Read real = operator.read();
+            FakeOperator.Read read =
+                    new FakeOperator.Read(
+                            real.status(),
+                            real.version(),
+                            real.observed().with(Map.of("gold-2", unreachable)),
+                            real.now());
+            Decision decision = operator.decide(rollout.scenario.resource(), read);
+            operator.store(read, decision);
+            operator.act(read, decision);
+            rollout.network.advance(Duration.ofSeconds(1));
+        }
+        rollout.network.breakHost("gold-2", false);
+
+        assertThat(rollout.changed()).isEmpty();
+        assertContained(rollout, 1);
     }
 
     @Test
@@ -110,7 +154,15 @@ class BadChangeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"NEVER_SIGNS", "NEVER_APPROVES", "CRASHES", "HANGS", "CANNOT_HANDSHAKE"})
+    @EnumSource(
+            names = {
+                "NEVER_SIGNS",
+                "NEVER_APPROVES",
+                "NEVER_SYNCS",
+                "CRASHES",
+                "HANGS",
+                "CANNOT_HANDSHAKE"
+            })
     void theOnlyChangedVoterIsGatedWhenItsHostReturns(Behaviour kind) {
         ObservedRollout rollout = fourPools("2s");
 
@@ -149,16 +201,16 @@ class BadChangeTest {
         assertThat(rollout.scenario.rollout().failedMasternodes()).containsExactly("gold-2");
     }
 
-    @Test
-    void votersThatWereDownWhenTheirWaveWasPlannedAreGatedOneAfterTheOther() {
+    @ParameterizedTest
+    @EnumSource(names = {"NEVER_SIGNS", "CRASHES"})
+    void votersThatWereDownWhenTheirWaveWasPlannedAreGatedOneAfterTheOther(Behaviour kind) {
         ObservedRollout rollout =
                 new ObservedRollout(
                         Networks.withRollout(
                                 voters(7, "2s"), tree -> tree.put("maxUnavailable", 1)));
         List<String> stopped = List.of("gold-5", "gold-6");
         stopped.forEach(rollout.network::stopByOwner);
-        rollout.upgrade(Behaviour.NEVER_SIGNS)
-                .until(() -> rollout.scenario.rollout().upgrading().equals(stopped));
+        rollout.upgrade(kind).until(() -> rollout.scenario.rollout().upgrading().equals(stopped));
 
         stopped.forEach(rollout.network::start);
         rollout.network.advance(Duration.ofSeconds(10));
@@ -178,6 +230,68 @@ class BadChangeTest {
 
         assertContained(rollout, 2);
         assertThat(rollout.scenario.rollout().failedMasternodes()).containsExactly("bronze-0");
+    }
+
+    @Test
+    void everyCanaryOfAHoldNeedsItsBlock() {
+        ObservedRollout rollout = fourPools("10m");
+        TimeNetworkSpec edited =
+                Networks.withRollout(
+                        withSetting(Networks.withImage(rollout.scenario.spec(), NEXT), 2),
+                        tree -> tree.put("canary", 2).put("promotion", "Manual"));
+        rollout.scenario.apply(edited, Behaviour.GOOD);
+        rollout.network.define(Revision.of(edited), "bronze", Behaviour.NEVER_SIGNS);
+
+        assertContained(rollout, 2);
+        assertThat(rollout.scenario.eventMessages(EventReason.ROLLOUT_HELD)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, NEVER_SIGNS, ROLLED_BACK", "3, NEVER_SIGNS, ROLLED_BACK", "3, GOOD, COMPLETE"})
+    void standbysThatAreAboutToBeSeatedCountAsVoters(
+            int standbys, Behaviour kind, RolloutStep end) {
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.edit(
+                                voters(4, "10m"),
+                                tree -> tree.withObject("/chain").put("admission", "Free")));
+        FakeSeats seats = rollout.network.seats;
+        rollout.network.admitMasternodes();
+        seats.byMotion = true;
+        seats.stalled = true;
+        rollout.run(Duration.ofSeconds(3)).scenario.scale(0, 4 + standbys);
+        rollout.until(() -> seats.standbys.size() == standbys).run(Duration.ofSeconds(10));
+
+        seats.stalled = false;
+
+        assertThat(rollout.upgrade(kind).toEnd()).isEqualTo(end);
+        assertThat(rollout.latestBlock()).isLessThan(ON_TIME);
+    }
+
+    @Test
+    void aShortHaltDoesNotReleaseAnImageThatCannotBePulled() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
+        rollout.scenario.operator.runPreflights(
+                _ -> Optional.of(new PreflightResult.Pulling(Optional.of("denied"), false)));
+
+        rollout.upgrade(Behaviour.GOOD)
+                .run(Duration.ofMinutes(3))
+                .whileAway(List.of("gold-1", "gold-2"), () -> {});
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(rollout.mostChanged()).isZero();
+    }
+
+    @Test
+    void aRetryDoesNotCompleteAnImageThatApprovesNothing() {
+        ObservedRollout rollout = afterShortHalt("Pause", Behaviour.NEVER_APPROVES);
+        rollout.toEnd();
+
+        rollout.scenario.apply(
+                Networks.withRollout(rollout.scenario.spec(), tree -> tree.put("restartAt", "now")),
+                Behaviour.NEVER_APPROVES);
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
     }
 
     @Test

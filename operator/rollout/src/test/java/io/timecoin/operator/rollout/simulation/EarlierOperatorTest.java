@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Decision;
+import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,33 @@ class EarlierOperatorTest {
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.mostChanged()).isEqualTo(1);
+    }
+
+    @Test
+    void aWaveThatItHasFailedIsNoProof() {
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.withRollout(
+                                voters(10, "2s"), tree -> tree.put("onFailure", "Pause")));
+        rollout.upgrade(Behaviour.NEVER_SIGNS).toEnd();
+
+        storeAsEarlierOperator(rollout, status -> status);
+        rollout.scenario.tick();
+
+        assertThat(rollout.scenario.rollout().proof().unproven())
+                .hasSize(3)
+                .isEqualTo(rollout.changed());
+    }
+
+    @Test
+    void theTimeBetweenTheTwoOperatorsDoesNotCount() {
+        ObservedRollout rollout =
+                new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(2);
+
+        storeAsEarlierOperator(rollout, status -> status);
+        rollout.network.advance(Duration.ofMinutes(11));
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
     }
 
     private static void storeAsEarlierOperator(

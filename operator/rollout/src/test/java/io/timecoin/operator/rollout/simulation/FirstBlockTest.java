@@ -109,6 +109,18 @@ class FirstBlockTest {
         assertThat(blocksUntilAllAreChanged(rollout.upgrade(Behaviour.GOOD))).isZero();
     }
 
+    /** A server-side apply turns an emptied object into a null, which the API server refuses. */
+    @Test
+    void theStatusHasNoEmptyObjectOnceEveryVoterIsProven() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
+        rollout.scenario.edit(tree -> tree.withObject("/rollout").put("restartAt", "now"));
+
+        rollout.until(() -> rollout.scenario.rollout().step() == RolloutStep.FINAL_GATE);
+
+        assertThat(rollout.scenario.rollout().proof().unproven()).isEmpty();
+        assertThat(FakeOperator.write(rollout.scenario.status())).doesNotContain("{}");
+    }
+
     private static ObservedRollout withBlockGate(Consumer<ObjectNode> change) {
         return new ObservedRollout(
                 Networks.withRollout(

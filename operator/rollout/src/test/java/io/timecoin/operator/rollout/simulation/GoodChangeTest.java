@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +120,18 @@ class GoodChangeTest {
     }
 
     @Test
+    void soDoesOneWhoseContainerIsNeverCreated() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
+        rollout.network.start("gold-2");
+        rollout.network.node("gold-2").upAt = Instant.MAX;
+
+        rollout.upgrade(Behaviour.GOOD);
+
+        assertThat(rollout.untilChanged(1).changed()).containsExactly("gold-2");
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
     void oneThatStaysDownStallsTheRolloutAtTheDeadlineAndDoesNotFailIt() {
         ObservedRollout rollout = new ObservedRollout(voters(4, "2s"));
         rollout.network.crashOn("gold-2", _ -> true);
@@ -130,7 +143,7 @@ class GoodChangeTest {
         assertThat(FailureTest.condition(rollout.scenario, "Stalled").getReason())
                 .isEqualTo("ProgressDeadlineExceeded");
         assertThat(FailureTest.condition(rollout.scenario, "Stalled").getMessage())
-                .contains("the change has not brought gold-2 back");
+                .contains("gold-2 stayed down for 10m0s");
         assertThat(rollout.scenario.eventMessages(EventReason.WAVE_PASSED))
                 .noneMatch(passed -> passed.endsWith("for gold-2"));
         rollout.network.crashOn("gold-2", _ -> false);
@@ -147,6 +160,35 @@ class GoodChangeTest {
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.network.node("gold-2").lastSigned).isEqualTo(rollout.network.height());
+    }
+
+    @Test
+    void aRollbackThatLosesACuredVoterSaysThatItIsStalled() {
+        ObservedRollout rollout =
+                new ObservedRollout(
+                        Networks.withRollout(
+                                voters(4, "2s"),
+                                tree -> tree.put("canary", 2).put("promotion", "Manual")));
+        rollout.network.crashOn("gold-0", Revision.of(rollout.scenario.spec()).id()::equals);
+        rollout.run(Duration.ofSeconds(30))
+                .upgrade(Behaviour.GOOD)
+                .until(() -> rollout.scenario.rollout().hold() != null);
+
+        rollout.scenario.upgrade("time-node:1.1.1", Behaviour.NEVER_SIGNS);
+        rollout.until(() -> ConditionType.STALLED.isTrueIn(rollout.scenario.status()));
+
+        assertThat(FailureTest.condition(rollout.scenario, "Stalled").getMessage())
+                .startsWith("rollback")
+                .contains("gold-0 stayed down");
+    }
+
+    @Test
+    void blocksAreNotOverdueBecauseTheOperatorsClockIsAhead() {
+        ObservedRollout rollout = new ObservedRollout(voters(4, "10m"));
+        rollout.network.skewClocks(Duration.ofSeconds(-130));
+
+        assertThat(rollout.run(Duration.ofMinutes(25)).upgrade(Behaviour.GOOD).toEnd())
+                .isEqualTo(RolloutStep.COMPLETE);
     }
 
     @Test

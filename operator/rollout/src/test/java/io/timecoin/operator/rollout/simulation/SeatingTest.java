@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Under rule set 3, a registration creates a standby, which votes once a quorum endorses it. */
 class SeatingTest {
@@ -90,13 +92,17 @@ class SeatingTest {
         assertThat(host.network.missedSlots()).isZero();
     }
 
-    @Test
-    void standbysAddNothingToTheBudgetOfARollout() {
+    /** A standby that the chain may seat at any time counts as a further voter. */
+    @ParameterizedTest
+    @CsvSource({"true, gold-0 gold-4 gold-5", "false, gold-0"})
+    void standbysAddNothingToTheBudgetOfARollout(boolean areSeatsFrozen, String firstWave) {
         Scenario scenario = withStandbys(2);
+        if (areSeatsFrozen) {
+            scenario.network.seats.frozenUntil.put("gold-1", "fewer locks");
+        }
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).runUntilWave(1);
-        assertThat(scenario.rollout().upgrading())
-                .containsExactlyInAnyOrder("gold-0", "gold-4", "gold-5");
+        assertThat(scenario.rollout().upgrading()).containsExactlyInAnyOrder(firstWave.split(" "));
 
         scenario.runUntil(RolloutStep.COMPLETE);
         assertThat(scenario.network.missedSlots()).isZero();
