@@ -1,11 +1,13 @@
 package io.timecoin.api;
 
+import io.timecoin.api.text.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,6 +15,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -22,7 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
  * A node's JSON-RPC endpoint and the credentials for it.
  *
  * @param uri the HTTP or HTTPS address, such as {@code http://127.0.0.1:24101}; behind a reverse proxy, with the path
- *     that leads to the node's {@code /}
+ *     that leads to the node's {@code /}. Its user and password are sent as Basic authentication if there is no
+ *     {@code secret}
  * @param secret the content of the node's cookie or token file
  * @param authorities the CA certificates to trust for an {@code https} address; if empty, the JDK's are used
  */
@@ -96,14 +100,27 @@ public record NodeAccess(URI uri, Optional<String> secret, List<X509Certificate>
         }
     }
 
+    /** Returns the value of the {@code Authorization} header, if there are credentials. It is always a legal value. */
+    public Optional<String> authorization() {
+        // Base64 carries the tokens that a header cannot, and a node accepts any user name.
+        return secret.map(String::strip)
+                .map(token -> Secrets.fitsHeader(token) ? "Bearer " + token : basic(":" + token))
+                .or(() -> Optional.ofNullable(uri.getUserInfo()).map(NodeAccess::basic));
+    }
+
+    private static String basic(String user) {
+        String pair = user.contains(":") ? user : user + ":";
+        return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
+    }
+
     HttpRequest.Builder request() {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri);
-        secret.ifPresent(value -> request.header(HEADER, "Bearer " + value));
+        authorization().ifPresent(value -> request.header(HEADER, value));
         return request;
     }
 
     WebSocket.Builder authorize(WebSocket.Builder socket) {
-        secret.ifPresent(value -> socket.header(HEADER, "Bearer " + value));
+        authorization().ifPresent(value -> socket.header(HEADER, value));
         return socket;
     }
 
@@ -111,9 +128,9 @@ public record NodeAccess(URI uri, Optional<String> secret, List<X509Certificate>
         return resolve(uri.getScheme().equals("https") ? "wss" : "ws", "/ws");
     }
 
-    /** Omits the secret. */
+    /** Omits the secret, and the URL's password and query. */
     @Override
     public String toString() {
-        return uri.toString();
+        return Secrets.maskUrls(uri.toString());
     }
 }

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,5 +53,23 @@ class NodeAccessTest {
         }
 
         assertThat(requested).containsExactly(call, status, socket);
+    }
+
+    @Test
+    void aTokenThatNoHeaderCanCarryIsSentAsAPassword() {
+        URI url = URI.create("http://shop:other@127.0.0.1:1");
+
+        assertThat(new NodeAccess(url, Optional.of("token\n")).authorization())
+                .hasValue("Bearer token");
+        assertThat(new NodeAccess(url, Optional.of("a\nb")).authorization())
+                .hasValue("Basic OmEKYg==");
+    }
+
+    @Test
+    void itsTextHasNoSecret() {
+        URI url = URI.create("https://shop:secret@node.example/rpc?key=secret");
+
+        assertThat(new NodeAccess(url, Optional.of("secret")))
+                .hasToString("https://***@node.example/rpc?***");
     }
 }

@@ -1,5 +1,6 @@
 package io.timecoin.cli;
 
+import io.timecoin.api.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, String> habits)
         implements IParameterExceptionHandler {
+    /** Characters of the shortest token; keys and recovery phrases are longer. */
+    private static final int MIN_SECRET_LENGTH = 16;
+
     @Override
     public int handleParseException(ParameterException error, String[] arguments) {
         CommandSpec command = error.getCommandLine().getCommandSpec();
@@ -31,7 +35,7 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
                                 ? explain(command, String.valueOf(error.getMessage()))
                                 : explainUnknown(command, unmatched.getFirst()));
         lines.add("see " + command.qualifiedName() + " --help");
-        terminal.printErr(tree.name() + ": " + String.join("\n", lines));
+        terminal.printErr(tree.name() + ": " + Secrets.maskUrls(String.join("\n", lines)));
         return command.exitCodeOnInvalidInput();
     }
 
@@ -62,7 +66,11 @@ public record UsageErrors(Terminal terminal, CommandTree tree, Map<String, Strin
         }
         if (command.subcommands().isEmpty()) {
             return List.of(
-                    "%s does not expect the argument \"%s\"".formatted(command.name(), word));
+                    word.length() >= MIN_SECRET_LENGTH && Secrets.mayBeSecret(word)
+                            ? "%s does not expect the argument of %d characters, which is not shown because it may be secret"
+                                    .formatted(command.name(), word.length())
+                            : "%s does not expect the argument \"%s\""
+                                    .formatted(command.name(), word));
         }
         String group = (command.qualifiedName() + " ").substring(tree.name().length() + 1);
         return withSuggestions(

@@ -15,9 +15,9 @@ record Hints(CliContext context, ParseResult typed) implements UnaryOperator<Str
     private static final List<String> WALLET = List.of("-w", "--passphrase-file");
     private static final List<String> NODE = List.of("-n", "--rpc-url", "--rpc-cookie", "--rpc-ca");
 
-    /** A pipe from process substitution is gone when the command has ended, and a URL's user part is a secret. */
+    /** A pipe from process substitution is gone when the command has ended, and a URL's user part or query may be secret. */
     private static final Pattern NOT_REPEATED =
-            Pattern.compile("/dev/fd/.*|/dev/stdin|/proc/.*|https?://[^/]*@.*");
+            Pattern.compile("/dev/fd/.*|/dev/stdin|/proc/.*|\\s*https?://.*[@?].*");
 
     @Override
     public String apply(String message) {

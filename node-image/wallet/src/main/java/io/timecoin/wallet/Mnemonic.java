@@ -83,7 +83,9 @@ public record Mnemonic(Bytes entropy) {
             if (index < 0) {
                 throw new WalletException(
                         Reason.BAD_INPUT,
-                        "word " + (i + 1) + ", \"" + words.get(i) + "\", is not on the list");
+                        "word "
+                                + (i + 1)
+                                + " of the recovery phrase is not on the list; check its spelling");
             }
             bits.append(binary(index, BITS_PER_WORD));
         }

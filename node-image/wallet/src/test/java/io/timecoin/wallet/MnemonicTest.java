@@ -70,6 +70,7 @@ class MnemonicTest {
     })
     void whatIsNoMnemonicIsRefusedWithTheReason(String words, String reason) {
         assertThatThrownBy(() -> Mnemonic.parse(words))
+                .hasMessageNotContainingAny("abandon", "bitcoin")
                 .isInstanceOfSatisfying(
                         WalletException.class,
                         e -> assertThat(e.reason()).isEqualTo(WalletException.Reason.BAD_INPUT))

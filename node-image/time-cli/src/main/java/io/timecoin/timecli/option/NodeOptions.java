@@ -5,6 +5,8 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.InputFile;
+import io.timecoin.cli.RpcInput;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.LocalNodes;
 import io.timecoin.wallet.Wallet;
@@ -74,9 +76,14 @@ public final class NodeOptions {
     }
 
     private RpcClient client(LocalNodes nodes, URI uri) {
-        Optional<Path> file = cookie.or(() -> nodes.cookie(uri));
+        Optional<Path> file =
+                cookie.or(() -> hasPassword(uri) ? Optional.empty() : nodes.cookie(uri));
         NodeAccess access = new NodeAccess(uri, file.map(NodeOptions::read));
         return new RpcClient(ca.map(authorities -> trusting(access, authorities)).orElse(access));
+    }
+
+    private static boolean hasPassword(URI uri) {
+        return uri.getUserInfo() != null && uri.getUserInfo().contains(":");
     }
 
     private static NodeAccess trusting(NodeAccess access, Path ca) {
@@ -98,31 +105,20 @@ public final class NodeOptions {
                 .or(() ->
                         url.or(() -> Optional.ofNullable(System.getenv(URL_VARIABLE)))
                                 .filter(text -> !text.isEmpty())
-                                .map(NodeOptions::parse));
-    }
-
-    private static URI parse(String text) {
-        URI uri =
-                CommandException.validate(
-                        "\"" + text + "\" is not a URL: ", () -> URI.create(text));
-        if (uri.getHost() != null
-                && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-            return uri;
-        }
-        throw CommandException.badInput(
-                "\"" + text + "\" is not the URL of a node, such as http://127.0.0.1:24101");
+                                .map(RpcInput::url));
     }
 
     private static String read(Path file) {
-        try {
-            return Files.readString(file).strip();
-        } catch (NoSuchFileException e) {
+        InputFile.refuseSecretInPlaceOf(file, "token");
+        if (Files.notExists(file)) {
             throw CommandException.notFound(
                     "there is no cookie "
                             + file
                             + ": is the node running? It writes rpc.cookie into its data folder");
-        } catch (IOException e) {
+        }
+        if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw CommandException.failed("the cookie " + file + " cannot be read");
         }
+        return RpcInput.token(file);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.InputFile;
 import io.timecoin.cli.InputParser;
 import io.timecoin.node.chain.Genesis;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.InputFile;
 import io.timecoin.cli.Plural;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PrivateKeyText;
-import io.timecoin.timecli.option.InputFile;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.LegacyWallet;
 import io.timecoin.wallet.OwnedKey;
@@ -70,6 +70,7 @@ final class ImportKey extends WalletSubcommand {
     }
 
     private List<Path> sources() throws IOException {
+        InputFile.refuseSecretInPlaceOf(source, "key");
         if (!Files.isDirectory(source)) {
             return List.of(source);
         }

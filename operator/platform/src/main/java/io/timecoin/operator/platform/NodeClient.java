@@ -122,7 +122,9 @@ public final class NodeClient implements AutoCloseable {
     public void finalizeUpgrade(URI rpc, Optional<String> token) {
         HttpRequest.Builder request =
                 request(rpc, "/finalize").POST(HttpRequest.BodyPublishers.noBody());
-        token.ifPresent(secret -> request.header("Authorization", "Bearer " + secret));
+        new NodeAccess(rpc, token)
+                .authorization()
+                .ifPresent(value -> request.header("Authorization", value));
         try {
             http.send(request.build(), BodyHandlers.discarding());
         } catch (IOException away) {

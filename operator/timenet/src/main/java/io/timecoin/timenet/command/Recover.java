@@ -15,7 +15,6 @@ import io.timecoin.timenet.recovery.RecoveryRun;
 import io.timecoin.timenet.recovery.RecoveryTarget;
 import io.timecoin.timenet.recovery.UnmanagedNodes;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +81,7 @@ final class Recover extends NetworkCommand {
             names = "--rpc-url",
             paramLabel = "URL",
             description = "A hand-run node, in place of -n and --on. Repeat it for each node.")
-    private List<URI> urls = new ArrayList<>();
+    private List<String> urls = new ArrayList<>();
 
     @Option(
             names = "--rpc-cookie",

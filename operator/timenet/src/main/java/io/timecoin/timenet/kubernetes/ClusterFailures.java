@@ -2,6 +2,7 @@ package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.timecoin.api.text.Secrets;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import java.net.HttpURLConnection;
@@ -21,7 +22,8 @@ public final class ClusterFailures {
         if (rootCause(failure) instanceof CommandException explained) {
             return explained;
         }
-        return new CommandException(exitCode(failure.getCode()), message(failure), failure);
+        return new CommandException(
+                exitCode(failure.getCode()), Secrets.maskUrls(message(failure)), failure);
     }
 
     private static ExitCode exitCode(int status) {

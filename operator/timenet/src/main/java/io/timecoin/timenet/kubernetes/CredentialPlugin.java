@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.timecoin.api.text.Secrets;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import java.io.ByteArrayInputStream;
@@ -88,12 +89,12 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
         String program = exec.getCommand();
         List<String> command = new ArrayList<>();
         command.add(program.contains("/") ? folder.resolve(program).toString() : program);
-        command.addAll(exec.getArgs());
+        command.addAll(Kubeconfigs.listed(exec.getArgs()));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectInput(isInteractive ? Redirect.INHERIT : Redirect.PIPE)
                         .redirectError(Redirect.INHERIT);
-        exec.getEnv()
+        Kubeconfigs.listed(exec.getEnv())
                 .forEach(variable ->
                         builder.environment()
                                 .put(
@@ -141,7 +142,7 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
         try {
             JsonNode answer = JSON.readTree(text);
             JsonNode status = answer.path("status");
-            Optional<String> token = text(status, "token");
+            Optional<String> token = text(status, "token").map(String::strip);
             Optional<ClientCertificate> certificate =
                     text(status, "clientCertificateData")
                             .flatMap(chain ->
@@ -150,6 +151,10 @@ record CredentialPlugin(ExecConfig exec, Path folder, JsonNode cluster) {
             if (!answer.path("apiVersion").asText().equals(exec.getApiVersion())
                     || (token.isEmpty() && certificate.isEmpty())) {
                 throw noCredential();
+            }
+            if (token.filter(value -> !Secrets.fitsHeader(value)).isPresent()) {
+                throw failure(
+                        "printed a token that is not one line of printable ASCII; update the plugin");
             }
             return new Credential(
                     token,

@@ -2,6 +2,7 @@ package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.timecoin.api.text.Secrets;
 import io.timecoin.cli.context.CliContext;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,7 +18,9 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
     public String description() {
         Config config = config();
         return "cluster %s (%s)"
-                .formatted(config.getCurrentContext().getName(), config.getMasterUrl());
+                .formatted(
+                        config.getCurrentContext().getName(),
+                        Secrets.maskUrls(config.getMasterUrl()));
     }
 
     @Override

@@ -35,12 +35,14 @@ final class PluginKubeconfigs {
                 files.stream()
                         .map(Path::toFile)
                         .filter(file -> file.isFile() && file.length() > 0)
-                        .map(KubeConfigUtils::parseConfig)
+                        .map(Kubeconfigs::parse)
                         .toArray(io.fabric8.kubernetes.api.model.Config[]::new);
         // Merging would run the plugin.
         Map<String, Optional<ExecConfig>> plugins = new HashMap<>();
         for (NamedAuthInfo user :
-                Stream.of(parsed).flatMap(file -> file.getUsers().stream()).toList()) {
+                Stream.of(parsed)
+                        .flatMap(file -> Kubeconfigs.listed(file.getUsers()).stream())
+                        .toList()) {
             if (user.getUser() != null) {
                 plugins.putIfAbsent(user.getName(), pluginOf(user.getUser()));
                 user.getUser().setExec(null);
@@ -58,7 +60,7 @@ final class PluginKubeconfigs {
         }
         Optional<NamedCluster> cluster =
                 Stream.of(parsed)
-                        .flatMap(file -> file.getClusters().stream())
+                        .flatMap(file -> Kubeconfigs.listed(file.getClusters()).stream())
                         .filter(one ->
                                 Objects.equals(one.getName(), context.getCluster())
                                         && one.getCluster() != null)
@@ -93,7 +95,7 @@ final class PluginKubeconfigs {
                             .put("insecure-skip-tls-verify", cluster.getInsecureSkipTlsVerify())
                             .put("certificate-authority-data", authority(config).orElse(null))
                             .put("proxy-url", cluster.getProxyUrl());
-                    cluster.getExtensions().stream()
+                    Kubeconfigs.listed(cluster.getExtensions()).stream()
                             .filter(extension -> EXTENSION.equals(extension.getName()))
                             .forEach(extension ->
                                     info.set("config", json.valueToTree(extension.getExtension())));

@@ -14,9 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that call a node explain a refusal in one line. */
 class RefusedCallsTest {
@@ -68,6 +72,32 @@ class RefusedCallsTest {
 
         assertThat(output())
                 .contains("both --rpc-url and --key", "is not the URL of a node", "leave out -n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "load --key KEY --rpc-url http://me:MARKED^@127.0.0.1:1, is not the URL",
+        "load --key KEY --rpc-url http://me:MARKED@127.0.0.1:1, no response",
+        "load --key MARKED --rpc-url http://127.0.0.1:1, not the key itself",
+        "load --key KEY --rpc-url http://127.0.0.1:1 --rpc-cookie MARKED, not the token itself",
+        "load --key KEY --rpc-url http://127.0.0.1:1 --rpc-cookie LINES, more than one line",
+        "recover --rpc-url http://127.0.0.1:1 --rpc-cookie LINES, more than one line",
+        "recover --dry-run --rpc-url http://me:MARKED@127.0.0.1:1 --rpc-cookie TOKEN, no node answers"
+    })
+    void noErrorQuotesASecret(String command, String cause) throws IOException {
+        Path lines = Files.writeString(key.resolveSibling("lines"), "MARKED\nMARKED\n");
+        Path token = Files.writeString(key.resolveSibling("token"), "\ufeffMARKED\r\n");
+        Map<String, Path> files = Map.of("KEY", key, "LINES", lines, "TOKEN", token);
+
+        int code =
+                run(
+                        Stream.of(command.split(" ", -1))
+                                .map(word ->
+                                        files.containsKey(word) ? files.get(word).toString() : word)
+                                .toArray(String[]::new));
+
+        assertThat(code).isNotZero();
+        assertThat(output()).contains(cause).doesNotContain("MARKED");
     }
 
     private int run(String... arguments) {

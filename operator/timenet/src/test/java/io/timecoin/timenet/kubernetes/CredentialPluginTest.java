@@ -154,6 +154,7 @@ class CredentialPluginTest {
                     answer '"token": "secret", "expirationTimestamp": "soon"' | `` | printed no ExecCredential
                     echo '{"apiVersion": "v0", "status": {"token": "secret"}}' | `` | printed no ExecCredential
                     answer '"clientCertificateData": "no", "clientKeyData": "secret"' | `` | cannot be read
+                    answer '"token": "secret\\u200bsecret"' | `` | not one line of printable ASCII
                     exec yes secret | `` | printed more than 1048576 bytes
                     true | interactiveMode: Always | needs a terminal
                     """)
@@ -182,6 +183,23 @@ class CredentialPluginTest {
 
         assertThat(PluginKubeconfigs.read(List.of(token, plugin))).isEmpty();
         assertThat(PluginKubeconfigs.read(List.of(plugin, token))).isPresent();
+    }
+
+    /** kubectl 1.32 wrote both files, with {@code null} for each empty list. */
+    @Test
+    void theFilesThatKubectlWritesAreRead() throws IOException {
+        Path written = Path.of("src/test/resources/kubectl");
+        Path config = Files.copy(written.resolve("with-plugin"), folder.resolve("config"));
+        writePlugin("answer '\"token\": \"new\"' | sed s,/v1,/v1beta1,");
+        Files.move(
+                folder.resolve("plugin"),
+                Files.createDirectory(folder.resolve("bin")).resolve("plugin"));
+
+        Kubeconfig loaded =
+                PluginKubeconfigs.read(List.of(written.resolve("only-context"), config))
+                        .orElseThrow();
+
+        assertThat(loaded.plugin().orElseThrow().run(context().terminal()).token()).hasValue("new");
     }
 
     @Tag("slow")

@@ -50,6 +50,7 @@ public final class KeyFile {
     }
 
     private static Bytes read(Path file, boolean secret) throws ConfigException {
+        TextFile.refuseSecretInPlaceOf(file, "key");
         try {
             if (secret) {
                 checkPermissions(file);

@@ -136,6 +136,7 @@ public final class RpcCredentials {
             return;
         }
         NodeConfig.Tls files = config.tls().get();
+        TextFile.refuseSecretInPlaceOf(files.keyFile(), "TLS key");
         List<String> texts = List.of(text(files.certFile()), text(files.keyFile()));
         if (texts.equals(certificateTexts)) {
             return;

@@ -50,6 +50,7 @@ public record SetupFiles(
     }
 
     private static BearerToken token(Path file) throws ConfigException {
+        TextFile.refuseSecretInPlaceOf(file, "token");
         try {
             return BearerToken.read(file);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.timecoin.node.app.config;
 
+import io.timecoin.api.text.Secrets;
 import io.timecoin.node.store.error.FileErrors;
 import io.timecoin.node.text.TextDecoder;
 import java.io.IOException;
@@ -31,6 +32,13 @@ final class TextFile {
             throw new ConfigException(file + ": cannot be read: " + FileErrors.describe(e));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(file + ": " + e.getMessage());
+        }
+    }
+
+    /** Fails without quoting the name of a missing file if that may be the secret which the file should hold. */
+    static void refuseSecretInPlaceOf(Path file, String what) throws ConfigException {
+        if (Secrets.isInPlaceOf(file)) {
+            throw new ConfigException(Secrets.noSuchFile(what));
         }
     }
 }

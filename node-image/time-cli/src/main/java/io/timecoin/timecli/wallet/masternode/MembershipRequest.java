@@ -6,6 +6,7 @@ import io.timecoin.api.Amounts;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.InputFile;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.crypto.Ed25519;
@@ -13,7 +14,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PrivateKeyText;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.timecli.option.InputFile;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.payment.SpendOptions;
@@ -134,7 +134,7 @@ abstract class MembershipRequest extends WalletSubcommand {
 
     /** Reads the masternode's private key from a file. */
     static Signer readKey(Path file) throws IOException {
-        String text = InputFile.text(file);
+        String text = InputFile.secret(file, "key");
         return CommandException.validate(
                 file + ": ", () -> new Ed25519().signer(PrivateKeyText.parse(text)));
     }

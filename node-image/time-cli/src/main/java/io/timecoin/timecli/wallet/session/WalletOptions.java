@@ -1,9 +1,9 @@
 package io.timecoin.timecli.wallet.session;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.InputFile;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.timecli.option.InputFile;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
@@ -141,7 +141,7 @@ public final class WalletOptions {
     }
 
     public static char[] firstLine(Path file) throws IOException {
-        return InputFile.text(file).lines().findFirst().orElse("").toCharArray();
+        return InputFile.secret(file, "passphrase").lines().findFirst().orElse("").toCharArray();
     }
 
     private static char[] prompt(Terminal terminal, String prompt) {

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.api.text.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -55,7 +57,7 @@ final class S3Clients {
         S3ClientBuilder builder =
                 S3Client.builder()
                         .httpClientBuilder(http)
-                        .credentialsProvider(credentials())
+                        .credentialsProvider(checked(DefaultCredentialsProvider.builder().build()))
                         .region(region(location))
                         .forcePathStyle(location.forcePathStyle())
                         // Many stores reject the SDK's checksum trailers and chunked uploads.
@@ -82,13 +84,18 @@ final class S3Clients {
     }
 
     /** Resolves the credentials once in advance, to tell their absence from a failure of the store. */
-    private static AwsCredentialsProvider credentials() {
-        AwsCredentialsProvider provider = DefaultCredentialsProvider.builder().build();
+    static AwsCredentialsProvider checked(AwsCredentialsProvider provider) {
         try {
             AwsCredentials found = provider.resolveCredentials();
             if (!found.accessKeyId().matches("\\p{Graph}+")) {
                 throw new ObjectStoreException(
                         "AWS_ACCESS_KEY_ID has spaces or control characters: correct the credentials Secret");
+            }
+            // The HTTP client would quote a header that it refuses.
+            if (found instanceof AwsSessionCredentials session
+                    && !Secrets.fitsHeader(session.sessionToken())) {
+                throw new ObjectStoreException(
+                        "AWS_SESSION_TOKEN is not one line of printable ASCII: correct the credentials Secret");
             }
             return provider;
         } catch (SdkException e) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /** What is refused before any request. These tests create no client. */
 class ObjectStoreInputTest {
@@ -62,6 +63,15 @@ class ObjectStoreInputTest {
     })
     void onlyOtherStoresThanAmazonDefaultToPathStyle(String options, boolean isPathStyle) {
         assertThat(parse(options).location().forcePathStyle()).isEqualTo(isPathStyle);
+    }
+
+    @Test
+    void aSessionTokenOfTwoLinesIsRefusedWithoutQuotingIt() {
+        assertThatThrownBy(() ->
+                        S3Clients.checked(() ->
+                                AwsSessionCredentials.create("id", "key", "hunter2\nhunter2")))
+                .hasMessageContaining("AWS_SESSION_TOKEN is not one line")
+                .hasMessageNotContaining("hunter2");
     }
 
     @Test

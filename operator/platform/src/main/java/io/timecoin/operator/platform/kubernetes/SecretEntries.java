@@ -1,6 +1,7 @@
 package io.timecoin.operator.platform.kubernetes;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.timecoin.node.text.TextDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -9,12 +10,20 @@ import java.util.Optional;
 public final class SecretEntries {
     private SecretEntries() {}
 
-    /** Returns the decoded entry, if the Secret has it. */
+    /** Returns the decoded entry, if the Secret has it. An entry made from a file is decoded as a node decodes it. */
     public static Optional<String> find(Secret secret, String entry) {
         return Optional.ofNullable(secret.getData())
                 .map(data -> data.get(entry))
-                .map(text ->
-                        new String(Base64.getDecoder().decode(text), StandardCharsets.US_ASCII));
+                .map(base64 -> text(Base64.getDecoder().decode(base64)));
+    }
+
+    private static String text(byte[] content) {
+        try {
+            return TextDecoder.decode(content);
+        } catch (IllegalArgumentException notText) {
+            // The caller knows what the entry should hold, and reports that it does not.
+            return new String(content, StandardCharsets.US_ASCII);
+        }
     }
 
     /** Encodes text for the {@code data} of a Secret. */

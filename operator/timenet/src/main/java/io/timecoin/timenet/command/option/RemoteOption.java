@@ -1,13 +1,17 @@
 package io.timecoin.timenet.command.option;
 
 import io.timecoin.api.NodeAccess;
+import io.timecoin.api.text.Secrets;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.InputFile;
+import io.timecoin.cli.RpcInput;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.RemoteFunds;
 import io.timecoin.wallet.OwnedKey;
-import java.net.URI;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -19,7 +23,7 @@ public final class RemoteOption {
             paramLabel = "URL",
             description =
                     "A node or an RPC Service of any network, in place of -n and --on. Needs --key.")
-    private Optional<URI> url = Optional.empty();
+    private Optional<String> url = Optional.empty();
 
     @Option(
             names = "--rpc-cookie",
@@ -50,30 +54,30 @@ public final class RemoteOption {
         return Optional.of(new RemoteFunds(access(url.get(), token), parse(key.get())));
     }
 
-    /** Returns access to a node. Fails if the URL is not HTTP(S) or the token file is missing. */
-    public static NodeAccess access(URI uri, Optional<Path> token) {
-        if (uri.getHost() == null
-                || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-            throw CommandException.badInput(
-                    "--rpc-url: \""
-                            + uri
-                            + "\" is not the URL of a node, such as http://127.0.0.1:24101");
-        }
-        return new NodeAccess(uri, token.map(RemoteOption::read));
+    /** Returns access to a node. Fails if the URL is not HTTP(S) or the token file is unusable. */
+    public static NodeAccess access(String url, Optional<Path> token) {
+        return new NodeAccess(
+                RpcInput.url(url), token.map(file -> RpcInput.token(existing(file, "token"))));
     }
 
     private static OwnedKey parse(Path file) {
         try {
-            return OwnedKey.of(MasternodeKey.parse(read(file)).seed());
+            return OwnedKey.of(MasternodeKey.parse(InputFile.text(existing(file, "key"))).seed());
         } catch (IllegalArgumentException e) {
             throw CommandException.badInput(
                     "--key: " + file + " holds no Ed25519 private key: " + e.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static String read(Path file) {
-        return StateFiles.readText(file)
-                .orElseThrow(() -> CommandException.badInput("there is no file " + file))
-                .strip();
+    private static Path existing(Path file, String what) {
+        if (!Files.exists(file)) {
+            throw CommandException.badInput(
+                    Secrets.isInPlaceOf(file)
+                            ? Secrets.noSuchFile(what)
+                            : "there is no file " + file);
+        }
+        return file;
     }
 }

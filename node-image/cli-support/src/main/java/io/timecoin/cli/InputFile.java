@@ -1,6 +1,6 @@
-package io.timecoin.timecli.option;
+package io.timecoin.cli;
 
-import io.timecoin.cli.CommandException;
+import io.timecoin.api.text.Secrets;
 import io.timecoin.node.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,6 +40,28 @@ public final class InputFile {
     public static String text(Path file) throws IOException {
         byte[] content = bytes(file);
         return CommandException.validate(file + ": ", () -> TextDecoder.decode(content));
+    }
+
+    /**
+     * Reads a file that holds a secret, as {@link #text} does.
+     *
+     * @param what the kind of secret, such as {@code key}
+     * @throws CommandException as {@link #text} does, without quoting a secret that was given in place of its file
+     */
+    public static String secret(Path file, String what) throws IOException {
+        refuseSecretInPlaceOf(file, what);
+        return text(file);
+    }
+
+    /**
+     * Checks the name of a secret's file before an error can quote it.
+     *
+     * @throws CommandException if there is no such file, and the name may be the secret itself
+     */
+    public static void refuseSecretInPlaceOf(Path file, String what) {
+        if (Secrets.isInPlaceOf(file)) {
+            throw CommandException.notFound(Secrets.noSuchFile(what));
+        }
     }
 
     private static String whyUnreadable(Path file) {
