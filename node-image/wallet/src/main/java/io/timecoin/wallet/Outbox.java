@@ -27,6 +27,9 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
 
     private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
+    /** Every transaction is pending for a moment, so only a longer wait is reported. */
+    private static final Duration NOTABLE_WAIT = Duration.ofSeconds(2);
+
     /**
      * Asks the node about the pending transactions, and drops those that are final or have failed. Submits nothing.
      *
@@ -99,6 +102,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     private SpendOutcome deliver(PendingSpend spend, Duration timeout, boolean unsent)
             throws InterruptedException {
         Instant deadline = pace.now().plus(timeout);
+        Instant notable = pace.now().plus(NOTABLE_WAIT);
         Duration pause = INITIAL_BACKOFF;
         for (boolean first = true; ; first = false) {
             SpendOutcome outcome = attempt(spend, first, first && unsent);
@@ -106,9 +110,11 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                     || !pace.now().isBefore(deadline)) {
                 return outcome;
             }
-            progress.accept(
-                    "waiting up to %d s for %s to become final: %s"
-                            .formatted(timeout.toSeconds(), spend.txid(), reason));
+            if (!pace.now().isBefore(notable)) {
+                progress.accept(
+                        "waiting up to %d s for %s to become final: %s"
+                                .formatted(timeout.toSeconds(), spend.txid(), reason));
+            }
             pace.sleep(pause);
             pause = Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), MAX_BACKOFF));
         }

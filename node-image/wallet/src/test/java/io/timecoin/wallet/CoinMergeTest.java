@@ -129,6 +129,24 @@ class CoinMergeTest {
     }
 
     @Test
+    void aMissingQuorumIsReportedOnlyForAStepThatHasWaited() throws Exception {
+        mint(first, 2);
+        account.merge(Optional.empty(), PATIENCE, this::send);
+        assertThat(progress).noneMatch(line -> line.contains("no quorum"));
+
+        mint(first, 2);
+        node.quorum(false);
+        account.merge(
+                Optional.empty(),
+                PATIENCE,
+                (draft, _) -> {
+                    account.send(draft, Duration.ofSeconds(3));
+                    return Optional.empty();
+                });
+        assertThat(progress).anyMatch(line -> line.contains("no quorum"));
+    }
+
+    @Test
     void coinsThatTheFeeWouldConsumeAreLeft() throws Exception {
         node.mint(first, Fees.MINIMUM);
         node.mint(first, Fees.MINIMUM - 1);
