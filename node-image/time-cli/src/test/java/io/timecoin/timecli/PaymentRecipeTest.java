@@ -76,7 +76,7 @@ class PaymentRecipeTest {
         assertThat(paid).hasContent(earlier);
 
         assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
-        assertThat(paid).hasContent(earlier + "w-12 tx-of-w-12\nw-1 tx-of-w-1\n");
+        assertThat(paid).hasContent(earlier + "w-12 tx-of-w-12 TIME0a 5\nw-1 tx-of-w-1 TIME0a 7\n");
     }
 
     @Test
@@ -87,17 +87,18 @@ class PaymentRecipeTest {
 
         assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
 
-        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1\nw-2 tx-of-w-2\n");
+        assertThat(folder.resolve("paid"))
+                .hasContent("w-1 tx-of-w-1 TIME0a 5\nw-2 tx-of-w-2 TIME0a 7.5\n");
     }
 
     @Test
-    void aLineThatIsPaidAlreadyMayHaveAnyForm() throws Exception {
+    void anIdThatIsRecordedWithoutAddressAndAmountIsNotPaidAgain() throws Exception {
         Path paid = Files.writeString(folder.resolve("paid"), "w-1 tx\n");
         Files.writeString(folder.resolve("withdrawals"), "w-1 TIME0a all\nw-2 TIME0a 1\n");
 
         assertThat(run("pay_withdrawals")).isZero();
 
-        assertThat(paid).hasContent("w-1 tx\nw-2 tx-of-w-2\n");
+        assertThat(paid).hasContent("w-1 tx\nw-2 tx-of-w-2 TIME0a 1\n");
     }
 
     @ParameterizedTest
@@ -114,8 +115,31 @@ class PaymentRecipeTest {
 
         assertThat(run("pay_withdrawals 2> errors")).isNotZero();
 
-        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1\n");
+        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1 TIME0a 5\n");
         assertThat(folder.resolve("errors")).content().contains("line 2", "w-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TIME0b 15", "TIME0a 5", "TIME0a 15 000", "TIME0a *", "15"})
+    void aPaidIdWithAnotherAddressOrAmountIsNamedAndEndsThePayments(String other) throws Exception {
+        Files.writeString(
+                folder.resolve("withdrawals"), "w-1 TIME0a 15\nw-1 " + other + "\nw-2 TIME0a 1\n");
+
+        assertThat(run("pay_withdrawals 2> errors")).isNotZero();
+
+        assertThat(folder.resolve("paid")).hasContent("w-1 tx-of-w-1 TIME0a 15\n");
+        assertThat(folder.resolve("errors"))
+                .content()
+                .contains("line 2", "another address or amount");
+    }
+
+    @Test
+    void idsAreComparedAsText() throws Exception {
+        Files.writeString(folder.resolve("withdrawals"), "1 TIME0a 5\n01 TIME0a 5\n1e0 TIME0a 5\n");
+
+        assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
+
+        assertThat(folder.resolve("paid")).content().hasLineCount(3);
     }
 
     private int run(String commands) throws IOException, InterruptedException {
