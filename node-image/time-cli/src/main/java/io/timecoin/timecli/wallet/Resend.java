@@ -11,6 +11,7 @@ import io.timecoin.wallet.SpendOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,14 +23,18 @@ import picocli.CommandLine.Option;
                 "Sends the pending transactions again, byte for byte, and waits until they are final. This is"
                         + " always safe.")
 final class Resend extends WalletSubcommand {
+    private static final int DEFAULT_TIMEOUT_SECONDS = 30;
+
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description =
-                    "Longest wait for each transaction to become final. Default: ${DEFAULT-VALUE}.")
-    private int timeoutSeconds = 30;
+                    "Longest wait for each transaction to become final. Default: "
+                            + DEFAULT_TIMEOUT_SECONDS
+                            + ". If given, it also limits the wait for a wallet that is in use.")
+    private Optional<Integer> timeoutSeconds = Optional.empty();
 
     Resend(CliContext context) {
         super(context);
@@ -37,19 +42,16 @@ final class Resend extends WalletSubcommand {
 
     @Override
     public Integer call() throws Exception {
-        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
-            online.sync().await(Duration.ofSeconds(timeoutSeconds));
+        Optional<Duration> given = timeoutSeconds.map(Duration::ofSeconds);
+        Duration timeout = given.orElse(Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS));
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node, given)) {
+            online.sync().await(timeout);
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
             if (!online.wallet().pending().isEmpty()) {
                 online.reportOnInterrupt(
                         online.wallet().pending().stream().map(PendingSpend::txid).toList());
             }
-            outcomes.putAll(
-                    online.outbox()
-                            .deliver(
-                                    online.wallet().pending(),
-                                    Duration.ofSeconds(timeoutSeconds),
-                                    false));
+            outcomes.putAll(online.outbox().deliver(online.wallet().pending(), timeout, false));
             if (outcomes.isEmpty()) {
                 context.terminal().printErr("no payment is pending");
             }

@@ -73,7 +73,8 @@ abstract class MembershipRequest extends WalletSubcommand {
 
     /** Shows the cost, signs, sends and waits. */
     int send(Decision decision) throws Exception {
-        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+        try (OnlineWallet online =
+                OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
             if (!spending.isDryRun()) {
                 online.settle();

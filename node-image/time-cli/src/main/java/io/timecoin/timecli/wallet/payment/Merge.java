@@ -76,7 +76,8 @@ public final class Merge extends WalletSubcommand {
     @Override
     public Integer call() throws Exception {
         Optional<Address> target = to.map(InputParser::address);
-        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+        try (OnlineWallet online =
+                OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
             if (!spending.isDryRun()) {
                 online.settle();

@@ -82,7 +82,8 @@ public final class Send extends WalletSubcommand {
     @Override
     public Integer call() throws Exception {
         Order request = CommandException.validate(this::request);
-        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+        try (OnlineWallet online =
+                OnlineWallet.open(context, wallet, node, spending.givenTimeout())) {
             online.sync().await(spending.timeout());
             Account account = online.account();
             boolean repeated = id.flatMap(online.wallet()::order).isPresent();

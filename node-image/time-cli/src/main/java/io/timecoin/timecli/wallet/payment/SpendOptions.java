@@ -23,7 +23,7 @@ public final class SpendOptions {
             description =
                     "Longest wait for each transaction to become final. Default: "
                             + DEFAULT_TIMEOUT_SECONDS
-                            + ", and for wallet merge two block intervals more.")
+                            + ", and for wallet merge two block intervals more. If given, it also limits the wait for a wallet that is in use.")
     private Optional<Integer> timeoutSeconds = Optional.empty();
 
     @Option(
@@ -47,11 +47,14 @@ public final class SpendOptions {
         return timeoutWith(Duration.ZERO);
     }
 
+    /** Returns {@code --timeout}, or empty if it was not given. */
+    public Optional<Duration> givenTimeout() {
+        return timeoutSeconds.map(Duration::ofSeconds);
+    }
+
     /** Returns the given timeout, or else the default plus this much. */
     Duration timeoutWith(Duration extra) {
-        return timeoutSeconds
-                .map(Duration::ofSeconds)
-                .orElse(extra.plusSeconds(DEFAULT_TIMEOUT_SECONDS));
+        return givenTimeout().orElse(extra.plusSeconds(DEFAULT_TIMEOUT_SECONDS));
     }
 
     boolean limitsFee() {

@@ -22,9 +22,11 @@ import io.timecoin.wallet.WalletBalance;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -41,7 +43,21 @@ public record OnlineWallet(
     /** Opens the wallet and connects; rejects a node of another network. */
     public static OnlineWallet open(CliContext context, WalletOptions wallet, NodeOptions options)
             throws WalletException, IOException, RpcException, InterruptedException {
-        WalletFile file = wallet.open(context);
+        return open(context, wallet, options, Optional.empty());
+    }
+
+    /**
+     * Like {@link #open(CliContext, WalletOptions, NodeOptions)}.
+     *
+     * @param longestWait for another program that has the wallet open; empty for no limit
+     */
+    public static OnlineWallet open(
+            CliContext context,
+            WalletOptions wallet,
+            NodeOptions options,
+            Optional<Duration> longestWait)
+            throws WalletException, IOException, RpcException, InterruptedException {
+        WalletFile file = wallet.open(context, longestWait);
         try {
             return connect(context, file, options, true);
         } catch (RpcException | InterruptedException | RuntimeException e) {

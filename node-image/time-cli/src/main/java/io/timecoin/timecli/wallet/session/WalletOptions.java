@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -49,6 +50,16 @@ public final class WalletOptions {
     /** Opens the wallet, and waits for as long as another program has it open. */
     public WalletFile open(CliContext context)
             throws WalletException, IOException, InterruptedException {
+        return open(context, Optional.empty());
+    }
+
+    /**
+     * Opens the wallet, and waits while another program has it open.
+     *
+     * @param longestWait empty for no limit
+     */
+    public WalletFile open(CliContext context, Optional<Duration> longestWait)
+            throws WalletException, IOException, InterruptedException {
         context.terminal().onInterrupt("nothing was sent or changed");
         Optional<char[]> given = given();
         if (given.isEmpty()) {
@@ -61,6 +72,7 @@ public final class WalletOptions {
             WalletFile opened =
                     openWhenFree(
                             context,
+                            longestWait,
                             passphrase,
                             () ->
                                     given.isPresent()
@@ -80,8 +92,13 @@ public final class WalletOptions {
         }
     }
 
-    private WalletFile openWhenFree(CliContext context, char[] passphrase, BooleanSupplier certain)
+    private WalletFile openWhenFree(
+            CliContext context,
+            Optional<Duration> longestWait,
+            char[] passphrase,
+            BooleanSupplier certain)
             throws WalletException, IOException, InterruptedException {
+        Instant deadline = longestWait.map(context.clock().instant()::plus).orElse(Instant.MAX);
         for (boolean first = true; ; first = false) {
             try {
                 return WalletFile.open(file(context), passphrase, certain);
@@ -89,6 +106,12 @@ public final class WalletOptions {
                 if (e.reason() != WalletException.Reason.IN_USE) {
                     throw e;
                 }
+            }
+            if (!context.clock().instant().isBefore(deadline)) {
+                throw new WalletException(
+                        WalletException.Reason.IN_USE,
+                        "another program has had %s open for all of --timeout; nothing was sent. Run the command again later"
+                                .formatted(file(context)));
             }
             if (first) {
                 context.terminal()
