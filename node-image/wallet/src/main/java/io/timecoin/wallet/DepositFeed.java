@@ -55,7 +55,7 @@ public record DepositFeed(ChainHistory chain) {
     public static Set<Address> addressesOf(WalletFile file, AddressScan scan, int gap)
             throws NodeException, InterruptedException, IOException {
         AddressScan.Result found = scan.scan(file.wallet(), gap);
-        Wallet wallet = file.update(content -> content.withDerived(found.count()));
+        Wallet wallet = file.learn(content -> content.withDerived(found.count()));
         Set<Address> owners = new HashSet<>(wallet.addresses(0, wallet.derived()));
         wallet.imported().forEach(seed -> owners.add(OwnedKey.of(seed).address(wallet.network())));
         // One of these may be paid between the scan and the listing; the next scan stores it.

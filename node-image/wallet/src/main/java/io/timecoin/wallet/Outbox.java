@@ -52,7 +52,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                     .filter(outcome -> !(outcome instanceof SpendOutcome.Pending))
                     .ifPresent(outcome -> decided.put(spend.txid(), outcome));
         }
-        record(decided);
+        file.learn(wallet -> without(decided, wallet));
         return decided;
     }
 
@@ -85,7 +85,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
             }
         }
         try {
-            record(outcomes);
+            file.update(wallet -> without(outcomes, wallet));
         } catch (IOException e) {
             // The file still lists them all, so a failed one could be submitted again.
             outcomes.replaceAll((_, outcome) ->
@@ -212,18 +212,17 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                 .collect(Collectors.toSet());
     }
 
-    private void record(Map<Hash, SpendOutcome> outcomes) throws IOException {
-        file.update(wallet -> {
-            Wallet changed = wallet;
-            for (Map.Entry<Hash, SpendOutcome> one : outcomes.entrySet()) {
-                changed =
-                        switch (one.getValue()) {
-                            case SpendOutcome.Final _ -> changed.withoutPending(one.getKey());
-                            case SpendOutcome.Failed _ -> changed.withoutFailed(one.getKey());
-                            case SpendOutcome.Pending _ -> changed;
-                        };
-            }
-            return changed;
-        });
+    /** Removes the transactions that are decided. */
+    private static Wallet without(Map<Hash, SpendOutcome> outcomes, Wallet wallet) {
+        Wallet changed = wallet;
+        for (Map.Entry<Hash, SpendOutcome> one : outcomes.entrySet()) {
+            changed =
+                    switch (one.getValue()) {
+                        case SpendOutcome.Final _ -> changed.withoutPending(one.getKey());
+                        case SpendOutcome.Failed _ -> changed.withoutFailed(one.getKey());
+                        case SpendOutcome.Pending _ -> changed;
+                    };
+        }
+        return changed;
     }
 }

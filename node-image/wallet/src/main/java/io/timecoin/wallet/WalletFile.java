@@ -14,12 +14,9 @@ import io.timecoin.wallet.WalletException.Reason;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +26,8 @@ import javax.crypto.AEADBadTagException;
 
 /**
  * An open wallet file, encrypted with AES-256-GCM under an Argon2id key and locked against other processes. Each change
- * is durable when its call returns, and a crash during a change preserves the previous content.
+ * is durable when its call returns, and a crash during a change preserves the previous content. A wallet in a read-only
+ * folder can be opened, but not changed.
  */
 public final class WalletFile implements AutoCloseable {
     private static final int FORMAT = 1;
@@ -52,7 +50,7 @@ public final class WalletFile implements AutoCloseable {
                             .build());
 
     private final Path file;
-    private final FileChannel lock;
+    private final WalletLock lock;
     private final boolean renewed;
     private WalletCipher cipher;
     private Header header;
@@ -90,7 +88,7 @@ public final class WalletFile implements AutoCloseable {
 
     private WalletFile(
             Path file,
-            FileChannel lock,
+            WalletLock lock,
             WalletCipher cipher,
             Header header,
             Wallet wallet,
@@ -119,7 +117,7 @@ public final class WalletFile implements AutoCloseable {
         Bytes secret = newSecret(passphrase);
         Path file = SafeFile.target(path);
         Files.createDirectories(SafeFile.folderOf(file));
-        FileChannel lock = lock(file);
+        WalletLock lock = WalletLock.acquire(file);
         try {
             requireAbsent(file);
             return encrypt(file, lock, wallet, secret, cost, false);
@@ -175,7 +173,7 @@ public final class WalletFile implements AutoCloseable {
 
     private static WalletFile encrypt(
             Path file,
-            FileChannel lock,
+            WalletLock lock,
             Wallet wallet,
             Bytes secret,
             WalletCipher.Cost cost,
@@ -211,7 +209,7 @@ public final class WalletFile implements AutoCloseable {
         Path file = SafeFile.target(path);
         requirePresent(file);
         Bytes secret = Passphrase.encode(passphrase);
-        FileChannel lock = lock(file);
+        WalletLock lock = WalletLock.acquire(file);
         try {
             JsonNode json = readJson(file);
             Optional<WalletFile> opened = decrypt(file, lock, json, secret);
@@ -228,10 +226,13 @@ public final class WalletFile implements AutoCloseable {
     }
 
     private static WalletFile reencryptLegacy(
-            Path file, FileChannel lock, JsonNode json, char[] passphrase, BooleanSupplier certain)
+            Path file, WalletLock lock, JsonNode json, char[] passphrase, BooleanSupplier certain)
             throws WalletException, IOException {
         for (Bytes older : Passphrase.legacyEncodings(passphrase)) {
             Optional<WalletFile> opened = decrypt(file, lock, json, older);
+            if (opened.isPresent() && !lock.allowsWriting()) {
+                return opened.get();
+            }
             if (opened.isPresent()) {
                 if (!certain.getAsBoolean()) {
                     throw new WalletException(
@@ -256,7 +257,7 @@ public final class WalletFile implements AutoCloseable {
 
     /** Returns empty if the secret is wrong. */
     private static Optional<WalletFile> decrypt(
-            Path file, FileChannel lock, JsonNode json, Bytes secret) {
+            Path file, WalletLock lock, JsonNode json, Bytes secret) {
         Header header = Header.of(json);
         WalletCipher cipher = WalletCipher.of(secret, header.salt(), header.cost());
         try {
@@ -309,6 +310,18 @@ public final class WalletFile implements AutoCloseable {
     }
 
     /**
+     * Like {@link #update}, for what the chain tells again at any time, such as which addresses are used. A wallet in a
+     * read-only folder keeps the change in memory.
+     */
+    public Wallet learn(UnaryOperator<Wallet> change) throws IOException {
+        if (lock.allowsWriting()) {
+            return update(change);
+        }
+        wallet = change.apply(wallet);
+        return wallet;
+    }
+
+    /**
      * Encrypts the wallet under another passphrase, with a new salt. Copies of the file still open with the old one.
      *
      * @throws WalletException if the passphrase is too short
@@ -322,6 +335,11 @@ public final class WalletFile implements AutoCloseable {
     }
 
     private void store(Wallet content) throws IOException {
+        if (!lock.allowsWriting()) {
+            throw new IOException(
+                    file
+                            + " cannot be changed, because its folder is read-only; nothing was sent or changed");
+        }
         byte[] nonce = WalletCipher.random(WalletCipher.NONCE_BYTES);
         byte[] encrypted = cipher.encrypt(WalletCodec.write(content), nonce, header.toBytes());
         byte[] bytes = withContent(header.toJson().put("nonce", base64(nonce)), encrypted);
@@ -374,32 +392,6 @@ public final class WalletFile implements AutoCloseable {
             throw new WalletException(
                     Reason.DAMAGED, file + " is not a wallet: it is not JSON text", e);
         }
-    }
-
-    /** Locks a separate lock file, because each change replaces the wallet file itself. */
-    private static FileChannel lock(Path file) throws WalletException, IOException {
-        Path beside = file.resolveSibling(file.getFileName() + ".lock");
-        boolean missing = Files.notExists(beside);
-        FileChannel channel =
-                FileChannel.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (missing && Files.exists(file)) {
-            // A lock file left behind by root must not lock out the wallet's owner.
-            SafeFile.copyAccess(file, beside);
-            beside.toFile().setWritable(true);
-        }
-        boolean taken;
-        try {
-            taken = channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            taken = false;
-        }
-        if (!taken) {
-            channel.close();
-            throw new WalletException(
-                    Reason.IN_USE,
-                    "another program has " + file + " open: wait for it to finish, or stop it");
-        }
-        return channel;
     }
 
     private static String base64(byte[] bytes) {

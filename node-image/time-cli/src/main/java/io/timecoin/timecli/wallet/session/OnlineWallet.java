@@ -126,7 +126,7 @@ public record OnlineWallet(
         int before = wallet().derived();
         int count = scan().countIfOutdated(wallet(), wanted);
         if (count > before) {
-            file.update(content -> content.withDerived(count));
+            file.learn(content -> content.withDerived(count));
             context.terminal()
                     .printErr(
                             "added %s that another copy of this wallet has handed out"
