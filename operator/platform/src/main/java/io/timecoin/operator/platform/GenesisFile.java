@@ -22,7 +22,7 @@ public final class GenesisFile {
      * Renders the genesis as JSON.
      *
      * @param created the network's creation time; its slots begin at the next full interval
-     * @throws IllegalArgumentException if the spec has an address or amount that the chain rejects, or a {@link PlaceholderAddress}
+     * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a {@link PlaceholderAddress}
      */
     public static String render(
             TimeNetwork network, List<KeyedMasternode> masternodes, Instant created) {
@@ -34,7 +34,7 @@ public final class GenesisFile {
      *
      * @param created the network's creation time; its slots begin at the next full interval
      * @param funding the platform's allocations, in addition to those of the spec
-     * @throws IllegalArgumentException if the spec has an address or amount that the chain rejects, or a {@link PlaceholderAddress}
+     * @throws IllegalArgumentException if the spec has an address, amount or interval that the chain rejects, or a {@link PlaceholderAddress}
      */
     public static String render(
             TimeNetwork network,
@@ -44,6 +44,10 @@ public final class GenesisFile {
         PlaceholderAddress.requireAbsent(network.getSpec());
         ChainSpec chain = network.getSpec().chain();
         NetworkType type = networkType(chain.network());
+        if (chain.blockInterval().duration().toMillisPart() != 0) {
+            throw new IllegalArgumentException(
+                    "spec.chain.blockInterval must be whole seconds, not " + chain.blockInterval());
+        }
         int interval = Math.toIntExact(chain.blockInterval().duration().toSeconds());
         Genesis genesis =
                 new Genesis(

@@ -35,6 +35,14 @@ class GenesisFileTest {
             """;
 
     @Test
+    void aFractionOfASecondIsRefusedAndNotCutOff() {
+        TimeNetwork network = TimeNetworkCodec.parse(YAML.replace("2s", "1.5s"));
+
+        assertThatThrownBy(() -> GenesisFile.render(network, prepare(network), CREATED))
+                .hasMessage("spec.chain.blockInterval must be whole seconds, not 1500ms");
+    }
+
+    @Test
     void theGenesisNamesTheMasternodesAndPaysThemToTheirOwnKeys() {
         TimeNetwork network = TimeNetworkCodec.parse(YAML);
 

@@ -9,6 +9,7 @@ import io.timecoin.crds.check.Problem;
 import io.timecoin.crds.check.TimeNetworkChecker;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.text.TextDecoder;
 import io.timecoin.operator.platform.Masternodes;
@@ -62,6 +63,13 @@ public final class ManifestLoader {
         List<String> mistyped = SpecAddresses.problems(network.getSpec());
         if (!mistyped.isEmpty()) {
             throw CommandException.refused(file.toString(), mistyped);
+        }
+        TimeSpan interval = network.getSpec().chain().blockInterval();
+        if (interval.duration().toMillisPart() != 0) {
+            // Not refused here: the field of a running network cannot change.
+            notices.accept(
+                    "spec.chain.blockInterval is %s, but a chain counts whole seconds: an existing one has blocks every %d s, and a new one is refused"
+                            .formatted(interval, interval.duration().toSeconds()));
         }
         List<JsonNode> others =
                 objects.stream().filter(object -> !kind(object).equals(KIND)).toList();

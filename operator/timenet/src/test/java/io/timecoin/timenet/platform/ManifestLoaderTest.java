@@ -71,6 +71,16 @@ class ManifestLoaderTest {
         assertThat(DOCUMENTS.read(mainnet, notices::add).getSpec().masternodes()).isNotEmpty();
     }
 
+    @Test
+    void anIntervalWithAFractionIsReadWithANotice() throws IOException {
+        read(NETWORK.replace("blockInterval: 2s", "blockInterval: 1.5s"));
+
+        assertThat(notices)
+                .singleElement()
+                .asString()
+                .contains("blockInterval is 1500ms", "every 1 s");
+    }
+
     private static String example() {
         try {
             return Files.readString(Path.of("../..", "manifests", "networks", "testnet.yaml"));
