@@ -99,7 +99,7 @@ record SendMethod(NodeQuery node) implements Method.Pipelined {
         if (fee.compareTo(allowed) > 0) {
             throw new CallException(
                     ErrorCode.MAX_FEE_EXCEEDED,
-                    "the fee is %s TIME, but maxfeerate allows %s TIME for these %d bytes; nothing was sent. Add the missing change output, or raise maxfeerate"
+                    "the fee is %s TIME, but maxfeerate allows %s TIME for these %d bytes; nothing was sent. Add a change output if it is missing. Otherwise raise maxfeerate: the least fee grows with the amount, whatever the size"
                             .formatted(text(fee), text(allowed), bytes));
         }
     }
