@@ -23,6 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WalletCommandsTest extends WithStubNode {
     private static final String LEGACY =
@@ -179,5 +181,22 @@ class WalletCommandsTest extends WithStubNode {
         List<String> arguments = new ArrayList<>(List.of("send", address, amount));
         arguments.addAll(List.of("-w", file("wallet"), "--passphrase-file", file("passphrase")));
         return run(arguments.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$HOME/wallet", "${DATA}/wallet", "~/wallet", "wallet\r"})
+    void noWalletIsCreatedAtAPathThatWasWrittenForAShell(String path) {
+        assertThat(
+                        run(
+                                "wallet",
+                                "create",
+                                "-w",
+                                file(path),
+                                "--passphrase-file",
+                                file("passphrase")))
+                .isEqualTo(2);
+
+        assertThat(err()).contains("the wallet's path");
+        assertThat(folder.resolve(path)).doesNotExist();
     }
 }

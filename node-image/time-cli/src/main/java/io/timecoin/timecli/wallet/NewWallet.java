@@ -1,5 +1,7 @@
 package io.timecoin.timecli.wallet;
 
+import io.timecoin.api.text.PathText;
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.wallet.session.WalletOptions;
@@ -33,6 +35,12 @@ final class NewWallet implements AutoCloseable {
             throws WalletException, IOException {
         context.terminal().onInterrupt("no wallet was created");
         Path file = options.file(context);
+        Optional<String> mistake = PathText.mistakeInNew(file);
+        if (mistake.isPresent()) {
+            throw CommandException.badInput(
+                    "the wallet's path \"%s\" %s; give the full path with -w FILE or in TIME_WALLET"
+                            .formatted(file, mistake.get()));
+        }
         try {
             WalletFile.requireAbsent(file);
         } catch (WalletException e) {

@@ -1,6 +1,7 @@
 package io.timecoin.node.app.command;
 
 import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.DataDirCheck;
 import io.timecoin.node.app.config.GenesisLoader;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.SetupFiles;
@@ -30,7 +31,8 @@ public final class ConfigCommand {
 
         @Override
         public Integer call() throws ConfigException {
-            NodeConfig config = options.read();
+            NodeConfig config = options.readSettings();
+            config.warnings().forEach(this::warn);
             String genesis =
                     GenesisLoader.find(config)
                             .map(found -> found.hash().toString())
@@ -38,6 +40,9 @@ public final class ConfigCommand {
                                     config.genesisHash().orElseThrow()
                                             + ", which it will ask its peers for");
             SetupFiles files = SetupFiles.read(config);
+            files.warnings().forEach(this::warn);
+            // After the key, at which a preflight ends: it has no data directory.
+            DataDirCheck.require(config);
             if (!files.rpcCredentials().problems().isEmpty()) {
                 throw new ConfigException(files.rpcCredentials().problems());
             }
@@ -52,6 +57,10 @@ public final class ConfigCommand {
                                     + ", genesis "
                                     + genesis);
             return NodeExitCode.STOPPED;
+        }
+
+        private void warn(String warning) {
+            spec.commandLine().getErr().println("warning: " + warning);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.node.app.command;
 
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.app.config.ConfigReader;
+import io.timecoin.node.app.config.DataDirCheck;
 import io.timecoin.node.app.config.NodeConfig;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -29,6 +30,13 @@ final class ConfigOptions {
 
     /** Reads the configuration from the file, the environment and these options. */
     NodeConfig read() throws ConfigException {
+        NodeConfig config = readSettings();
+        DataDirCheck.require(config);
+        return config;
+    }
+
+    /** Like {@link #read}, without a look at the data directory. */
+    NodeConfig readSettings() throws ConfigException {
         return ConfigReader.read(file, System.getenv(), settings);
     }
 

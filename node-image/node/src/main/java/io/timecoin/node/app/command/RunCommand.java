@@ -1,9 +1,11 @@
 package io.timecoin.node.app.command;
 
 import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.DataDirCheck;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.app.config.SetupFiles;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
 import io.timecoin.node.app.runtime.Node;
 import io.timecoin.node.app.runtime.NodeRunner;
@@ -49,11 +51,12 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return run(options.read());
+        return run(options.readSettings());
     }
 
     /** Runs the node until it is stopped, and returns the exit code. */
     public static int run(NodeConfig config) throws Exception {
+        DataDirCheck.require(config);
         StartupLog.configure(config.log());
         LogConfigurator.stopBlocking();
         try {
@@ -64,8 +67,11 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private static int runUntilStopped(NodeConfig config) throws Exception {
+        config.warnings().forEach(LOG::warn);
         awaitGenesis(config);
-        NodeSetup setup = NodeSetup.read(config);
+        SetupFiles files = SetupFiles.read(config);
+        files.warnings().forEach(LOG::warn);
+        NodeSetup setup = NodeSetup.of(config, files);
         CountDownLatch closed = new CountDownLatch(1);
         try {
             NodeRunner node = new NodeRunner(setup, new SystemClock());

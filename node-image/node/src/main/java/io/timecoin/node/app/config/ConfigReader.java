@@ -2,7 +2,6 @@ package io.timecoin.node.app.config;
 
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
-import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.consensus.Timeouts;
@@ -111,14 +110,15 @@ public final class ConfigReader {
                         value(Setting.NEW_RULES_AFTER, Durations::parse),
                         given(Setting.P2P_LISTEN, ListenAddress::parse)
                                 .orElse(new ListenAddress("0.0.0.0", network.p2pPort())),
-                        given(Setting.P2P_ADVERTISE, PeerAddress::parse),
+                        given(Setting.P2P_ADVERTISE, Addresses::parse),
                         value(Setting.P2P_ENCRYPTION, text -> constant(Encryption.values(), text)),
                         rpc.apply(network),
                         peers,
                         endorsementsFile(peers),
                         log(),
                         peerTimes(),
-                        consensusTimes());
+                        consensusTimes(),
+                        SettingWarnings.of(given, this::path));
         problems.throwIfAny();
         return config;
     }
@@ -264,7 +264,7 @@ public final class ConfigReader {
                         new IllegalArgumentException("\"" + text + "\" is not Testnet or Mainnet"));
     }
 
-    private static Set<String> commaSeparated(String text) {
+    static Set<String> commaSeparated(String text) {
         return Arrays.stream(text.split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())

@@ -27,6 +27,7 @@ import org.slf4j.event.Level;
  * @param stopTimeout how long a shutdown waits for the quorum before the node stops regardless
  * @param newRulesAfter the uptime after which a masternode signals the rule set of its release
  * @param network the network that the node claims to belong to, even if the genesis names another
+ * @param warnings the values that are probably mistakes; they are not refused, because nodes have run with them
  */
 public record NodeConfig(
         String name,
@@ -50,7 +51,12 @@ public record NodeConfig(
         Path endorsementsFile,
         Log log,
         PeerTimes peerTimes,
-        Timeouts consensusTimes) {
+        Timeouts consensusTimes,
+        List<String> warnings) {
+    public NodeConfig {
+        warnings = List.copyOf(warnings);
+    }
+
     /** Returns the name used in settings, handshakes and the status: {@code Testnet} or {@code Mainnet}. */
     public static String nameOf(NetworkType network) {
         String name = network.wireName();

@@ -36,7 +36,12 @@ public record NodeSetup(
      * @throws ConfigException if one is invalid, or the genesis has yet to be fetched from peers
      */
     public static NodeSetup read(NodeConfig config) throws ConfigException {
-        return of(config, SetupFiles.read(config), NodeRole.of(config, System.getenv()));
+        return of(config, SetupFiles.read(config));
+    }
+
+    /** Like {@link #of(NodeConfig, SetupFiles, NodeRole)}, in the role that the environment gives. */
+    public static NodeSetup of(NodeConfig config, SetupFiles files) throws ConfigException {
+        return of(config, files, NodeRole.of(config, System.getenv()));
     }
 
     /** Combines files that are already loaded with the genesis; see {@link #read}. */

@@ -1,7 +1,6 @@
 package io.timecoin.node.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import java.nio.file.Path;
@@ -70,7 +69,7 @@ public final class PeerEntries {
                 node.hasNonNull("id")
                         ? problems.parse(place + ".id", node.get("id").asText(), PeerEntries::id)
                         : Optional.empty();
-        return problems.parse(place + ".address", node.get("address").asText(), PeerAddress::parse)
+        return problems.parse(place + ".address", node.get("address").asText(), Addresses::parse)
                 .map(address -> new ConfiguredPeer(id, address, node.path("name").asText()));
     }
 

@@ -8,6 +8,7 @@ import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.store.error.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +48,25 @@ public record SetupFiles(
         }
         return new SetupFiles(
                 signatures, signer, peers, peersFile, token, RpcCredentials.read(config.rpc()));
+    }
+
+    /** Returns the peers and tokens that are accepted, but cannot work as they were meant. */
+    public List<String> warnings() {
+        List<String> found = new ArrayList<>();
+        for (int i = 0; i < peers.size(); i++) {
+            String place = "peers[" + i + "].address: ";
+            Addresses.mistake(peers.get(i).address())
+                    .ifPresent(mistake -> found.add(place + mistake));
+        }
+        String unusable =
+                " has more than one line, or a character that is not printable ASCII, so clients cannot send it as a bearer token";
+        if (!rpcToken.stream().allMatch(BearerToken::fitsHeader)) {
+            found.add("rpc.tokenFile: the token" + unusable);
+        }
+        if (!rpcCredentials.clients().tokens().get().stream().allMatch(BearerToken::fitsHeader)) {
+            found.add("rpc.clientTokenDir: a token" + unusable);
+        }
+        return List.copyOf(found);
     }
 
     private static BearerToken token(Path file) throws ConfigException {

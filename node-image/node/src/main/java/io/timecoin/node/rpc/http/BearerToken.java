@@ -1,5 +1,6 @@
 package io.timecoin.node.rpc.http;
 
+import io.timecoin.api.text.Secrets;
 import io.timecoin.node.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,11 @@ public final class BearerToken {
      */
     public static BearerToken read(Path file) throws IOException {
         return new BearerToken(TextDecoder.decode(Files.readAllBytes(file)).strip());
+    }
+
+    /** Whether clients can send this token after {@code Bearer}: it is one line of printable ASCII. */
+    public boolean fitsHeader() {
+        return Secrets.fitsHeader(new String(secret, StandardCharsets.UTF_8));
     }
 
     /** Returns whether an Authorization header carries this token, using a constant-time comparison. */
