@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -38,14 +39,8 @@ class CommandsPageTest {
 
     @Test
     void thePageShowsTheHelpOfEveryCommand() throws IOException {
-        CliContext context = CliContext.ofProcess();
         StringBuilder commands = new StringBuilder();
-        List.of(
-                        BenchCommand.timenetWithBenchmarks(context),
-                        Release.commandLine(context),
-                        TimeCliCommand.commandLine(context),
-                        Main.commandLine())
-                .forEach(program -> describeProgram(program.setUsageHelpWidth(WIDTH), commands));
+        programs().forEach(program -> describeProgram(program.setUsageHelpWidth(WIDTH), commands));
         String page = Files.readString(PAGE);
         String head = page.substring(0, page.indexOf(BEGIN) + BEGIN.length());
 
@@ -59,6 +54,37 @@ class CommandsPageTest {
                         "%s is out of date; renew it: mvn -pl operator/release -am test -Dtest=CommandsPageTest -Ddocs.update=true -Dsurefire.failIfNoSpecifiedTests=false",
                         PAGE)
                 .isEqualTo(head + commands);
+    }
+
+    /** A list of commands shows only the first line of each description. */
+    @Test
+    void noHelpEndsInTheMiddleOfASentence() {
+        assertThat(programs().stream().flatMap(CommandsPageTest::helpTexts))
+                .filteredOn(text -> !text.endsWith("."))
+                .isEmpty();
+    }
+
+    private static Stream<String> helpTexts(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        String[] description = spec.usageMessage().description();
+        return Stream.of(
+                        Stream.of(description).limit(1),
+                        Stream.of(String.join(" ", description)),
+                        spec.args().stream()
+                                .map(argument -> String.join(" ", argument.description())),
+                        command.getSubcommands().values().stream()
+                                .flatMap(CommandsPageTest::helpTexts))
+                .flatMap(texts -> texts)
+                .filter(text -> !text.isEmpty());
+    }
+
+    private static List<CommandLine> programs() {
+        CliContext context = CliContext.ofProcess();
+        return List.of(
+                BenchCommand.timenetWithBenchmarks(context),
+                Release.commandLine(context),
+                TimeCliCommand.commandLine(context),
+                Main.commandLine());
     }
 
     private static void describeProgram(CommandLine program, StringBuilder page) {

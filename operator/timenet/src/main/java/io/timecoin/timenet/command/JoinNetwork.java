@@ -42,8 +42,7 @@ final class JoinNetwork implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "LINE",
-            description =
-                    "The join string from that network's timenet status; it starts with time-join:")
+            description = "The join string (time-join:...) from that network's timenet status.")
     private List<String> line = new ArrayList<>();
 
     @Option(

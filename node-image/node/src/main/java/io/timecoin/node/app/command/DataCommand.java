@@ -271,8 +271,8 @@ public abstract class DataCommand implements Callable<Integer> {
     @Command(
             name = "rebuild",
             description = {
-                "Rebuild a stopped node's UTXO set, masternode set and indexes from",
-                "its blocks, checking the UTXO set after each block against its certificate."
+                "Rebuild a stopped node's UTXO set, masternode set and indexes from its blocks.",
+                "It checks the UTXO set after each block against its certificate."
             },
             mixinStandardHelpOptions = true)
     public static final class Rebuild extends DataCommand {

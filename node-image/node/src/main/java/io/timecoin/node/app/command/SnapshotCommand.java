@@ -62,8 +62,8 @@ public final class SnapshotCommand {
     @Command(
             name = "verify",
             description = {
-                "Verify the snapshot in FILE against the genesis and the trusted block:",
-                "checksum, headers, membership changes, certificate, and every output."
+                "Verify the snapshot in FILE against the genesis and the trusted block.",
+                "It checks the checksum, headers, membership changes, certificate, and every output."
             },
             mixinStandardHelpOptions = true)
     static final class Verify extends DataCommand {
