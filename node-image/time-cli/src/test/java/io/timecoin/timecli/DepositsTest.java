@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.wallet.WalletFile;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,22 @@ class DepositsTest {
         assertThat(shell.run("wallet", "new-address")).isZero();
 
         assertThat(shell.out().strip()).isEqualTo(address(4));
+    }
+
+    @Test
+    void theWalletIsFreeWhileTheDepositsAreListed() {
+        AtomicBoolean wasFree = new AtomicBoolean();
+        shell.node()
+                .answerWith(
+                        "listtransfers",
+                        parameters -> {
+                            wasFree.set(shell.isFree());
+                            return transfers(parameters);
+                        });
+
+        assertThat(deposits()).isZero();
+
+        assertThat(wasFree).isTrue();
     }
 
     @Test

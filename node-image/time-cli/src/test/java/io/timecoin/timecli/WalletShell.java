@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,17 @@ final class WalletShell implements AutoCloseable {
 
     WalletFile open() throws WalletException, IOException {
         return WalletFile.open(wallet(), PASSPHRASE.toCharArray());
+    }
+
+    /** Whether another program could open the wallet now. */
+    boolean isFree() {
+        try (WalletFile _ = open()) {
+            return true;
+        } catch (WalletException inUse) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void fillDiskOfOut() {

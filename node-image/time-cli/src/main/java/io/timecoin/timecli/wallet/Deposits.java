@@ -61,6 +61,8 @@ final class Deposits extends WalletSubcommand {
                             ? watchedAddresses(online)
                             : DepositFeed.addressesOf(
                                     online.file(), online.scan(), gap.addresses());
+            // The listing may be long, and a withdrawal need not wait for it.
+            online.file().close();
             DepositFeed.Reader printer =
                     output.isText()
                             ? (page, _) ->
