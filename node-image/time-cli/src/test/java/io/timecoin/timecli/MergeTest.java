@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.wallet.Spending;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,24 @@ class MergeTest {
                         "wallet pending",
                         "[y/N]",
                         "merged away 1 coin in");
+    }
+
+    @Test
+    void theWalletIsFreeWhileTheMergeWaitsForABlock() {
+        AtomicBoolean wasFree = new AtomicBoolean();
+        shell.node().answer("listunspent", StubNode.coins(shell.address(), 50));
+        shell.node()
+                .answerWith(
+                        "getmempoolinfo",
+                        _ -> {
+                            wasFree.compareAndSet(false, shell.isFree());
+                            return "{\"sizefee\":%d}".formatted(wasFree.get() ? 0 : 1);
+                        });
+
+        assertThat(shell.run("wallet", "merge")).isZero();
+
+        assertThat(wasFree).isTrue();
+        assertThat(shell.err()).contains("merged away 49 coins in 1 transaction; fee 0.001 TIME");
     }
 
     @Test

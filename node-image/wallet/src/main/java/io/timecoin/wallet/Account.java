@@ -7,6 +7,7 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -22,12 +23,19 @@ import java.util.stream.Collectors;
 
 /** Connects an open wallet to a node to report its balance and send payments at most once. Not thread-safe. */
 public final class Account {
+    /** How long a step of a merge holds a shared wallet before its first pause; finality takes milliseconds. */
+    private static final Duration HOLD_FOR_STEP = Duration.ofSeconds(2);
+
+    /** Between the submissions of a step that stays pending. Programs that wait for the wallet try 20 times as often. */
+    private static final Duration STEP_PAUSE = Duration.ofSeconds(1);
+
     private final WalletFile file;
     private final WalletNode node;
     private final Pace pace;
     private final Consumer<String> progress;
     private final Consumer<String> notices;
     private final Outbox outbox;
+    private final Pauses pauses;
     private final Map<Address, OwnedKey> keys;
     private Consumer<List<Hash>> beforeSending = _ -> {};
 
@@ -72,6 +80,7 @@ public final class Account {
         this.pace = pace;
         this.progress = progress;
         this.outbox = new Outbox(file, node, pace, progress);
+        this.pauses = new Pauses(file, pace, progress);
         this.keys = file.keys();
     }
 
@@ -90,6 +99,17 @@ public final class Account {
      */
     public void beforeSending(Consumer<List<Hash>> listener) {
         beforeSending = listener;
+    }
+
+    /**
+     * Lets other programs open the wallet while a {@link #merge} waits for a block or for a pending step. The merge then
+     * leaves out the coins that they have spent. If it ends with an exception or a pending step, close the file: it may
+     * no longer be held, and then refuses changes.
+     *
+     * @param longestWait for the file after each pause; empty for no limit
+     */
+    public void shareWhileMerging(Optional<Duration> longestWait) {
+        pauses.share(longestWait);
     }
 
     /** Returns the totals, and the coins that are not spendable. */
@@ -246,7 +266,8 @@ public final class Account {
                 patience,
                 progress,
                 addresses(),
-                file.wallet().reserved(),
+                () -> file.wallet().reserved(),
+                pauses,
                 target,
                 step,
                 notices);
@@ -351,7 +372,41 @@ public final class Account {
     public Map<Hash, SpendOutcome> send(PaymentPlan.Draft draft, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
         requireRoomForCoins(new PaymentPlan(List.of(draft)));
-        return send(draft.coins(), draft.outputs(), timeout);
+        if (!pauses.shares() || timeout.compareTo(HOLD_FOR_STEP) <= 0) {
+            return send(draft.coins(), draft.outputs(), timeout);
+        }
+        Instant deadline = pace.now().plus(timeout);
+        Map.Entry<Hash, SpendOutcome> sent =
+                send(draft.coins(), draft.outputs(), HOLD_FOR_STEP).entrySet().iterator().next();
+        return Map.of(sent.getKey(), awaitStep(sent.getKey(), sent.getValue(), deadline));
+    }
+
+    /** The step stays in the wallet file during each pause, so other programs leave its coins alone. */
+    private SpendOutcome awaitStep(Hash txid, SpendOutcome first, Instant deadline)
+            throws InterruptedException {
+        SpendOutcome outcome = first;
+        while (outcome instanceof SpendOutcome.Pending(String reason)
+                && pace.now().isBefore(deadline)) {
+            progress.accept("waiting for %s to become final: %s".formatted(txid, reason));
+            try {
+                pauses.during(() -> pace.sleep(STEP_PAUSE));
+                Optional<PendingSpend> step = file.wallet().pending(txid);
+                if (step.isEmpty()) {
+                    // If it was forgotten, a payment may have its coins, so it is never submitted
+                    // again.
+                    return outbox.isFinal(txid, 1)
+                            ? new SpendOutcome.Final()
+                            : new SpendOutcome.Pending(
+                                    "unknown, because another program has removed it from the wallet");
+                }
+                outcome =
+                        outbox.deliver(List.of(step.get()), Duration.ZERO, false)
+                                .getOrDefault(txid, outcome);
+            } catch (WalletException | NodeException | IOException e) {
+                return new SpendOutcome.Pending(reason + "; " + e.getMessage());
+            }
+        }
+        return outcome;
     }
 
     /** A double spend may freeze a coin permanently, so the node is queried again just before signing. */

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -38,7 +40,8 @@ public final class CoinMerge {
     private final Optional<Duration> patience;
     private final Consumer<String> progress;
     private final List<Address> owners;
-    private final Set<OutPoint> reserved;
+    private final Supplier<Set<OutPoint>> reserved;
+    private final Pauses pauses;
     private final Optional<Address> target;
     private final Step step;
     private final PaymentPlanner planner;
@@ -79,7 +82,8 @@ public final class CoinMerge {
             Optional<Duration> patience,
             Consumer<String> progress,
             List<Address> owners,
-            Set<OutPoint> reserved,
+            Supplier<Set<OutPoint>> reserved,
+            Pauses pauses,
             Optional<Address> target,
             Step step,
             Consumer<String> notices) {
@@ -89,6 +93,7 @@ public final class CoinMerge {
         this.progress = progress;
         this.owners = owners;
         this.reserved = reserved;
+        this.pauses = pauses;
         this.target = target;
         this.step = step;
         Set<String> said = new HashSet<>();
@@ -126,9 +131,10 @@ public final class CoinMerge {
             throws WalletException, NodeException, InterruptedException, IOException {
         OutputScan scan = new OutputScan(node, group, _ -> {});
         while (scan.hasNext()) {
+            Set<OutPoint> taken = reserved.get();
             for (WalletNode.Output output : scan.next()) {
                 Coin coin = output.coin();
-                if (CoinSearch.isSpendable(output, reserved)
+                if (CoinSearch.isSpendable(output, taken)
                         && !results.containsKey(coin.outpoint())
                         && !enqueue(coin)) {
                     return false;
@@ -161,9 +167,7 @@ public final class CoinMerge {
             }
         }
         for (Map.Entry<Address, List<Coin>> rest : waiting.entrySet()) {
-            List<Coin> coins = rest.getValue();
-            boolean isMerged = coins.size() == 1 && coins.getFirst().owner().equals(rest.getKey());
-            if (!isMerged && !merge(coins, rest.getKey())) {
+            if (!merge(rest.getValue(), rest.getKey())) {
                 return false;
             }
         }
@@ -172,13 +176,18 @@ public final class CoinMerge {
         return true;
     }
 
-    private boolean merge(List<Coin> coins, Address to)
+    private boolean merge(List<Coin> listed, Address to)
             throws WalletException, NodeException, InterruptedException, IOException {
-        if (CoinSelection.sum(coins) / FeeBySize.VALUE_DIVISOR < Fees.MINIMUM) {
+        if (!isWorthMerging(listed, to)) {
             return true;
         }
-        if (patience.isPresent() && coins.size() > SMALL_STEP) {
+        if (patience.isPresent() && listed.size() > SMALL_STEP) {
             awaitSpace(patience.get());
+        }
+        List<Coin> coins =
+                patience.isPresent() && pauses.hasShared() ? stillSpendable(listed) : listed;
+        if (!isWorthMerging(coins, to)) {
+            return true;
         }
         PaymentPlan.Draft draft =
                 (patience.isPresent() ? planner.sweep(coins, to) : planner.cheapestSweep(coins, to))
@@ -197,18 +206,45 @@ public final class CoinMerge {
         return txid.isPresent();
     }
 
+    private static boolean isWorthMerging(List<Coin> coins, Address to) {
+        boolean isMerged = coins.size() == 1 && coins.getFirst().owner().equals(to);
+        return !isMerged && CoinSelection.sum(coins) / FeeBySize.VALUE_DIVISOR >= Fees.MINIMUM;
+    }
+
+    /**
+     * Leaves out the coins that another program has taken in any earlier pause. The wallet knows those of payments
+     * that no node may have yet, and the node those of final ones, which the wallet has dropped.
+     */
+    private List<Coin> stillSpendable(List<Coin> coins) throws NodeException, InterruptedException {
+        Set<OutPoint> taken = reserved.get();
+        return OutputScan.find(
+                        node, coins.stream().collect(Collectors.toMap(Coin::outpoint, Coin::owner)))
+                .stream()
+                .filter(output -> CoinSearch.isSpendable(output, taken))
+                .map(WalletNode.Output::coin)
+                .toList();
+    }
+
     /** A few steps crowd the next block. Waiting for it saves the fee by size, and leaves room for other payers. */
-    private void awaitSpace(Duration longest) throws NodeException, InterruptedException {
+    private void awaitSpace(Duration longest)
+            throws WalletException, NodeException, InterruptedException, IOException {
         Instant deadline = pace.now().plus(staysCrowded ? Duration.ZERO : longest);
         boolean isCrowded = node.needsFeeBySize();
+        // The block may fill again while another program has the wallet.
         while (isCrowded && pace.now().isBefore(deadline)) {
+            pauses.during(() -> pollForSpace(deadline));
+            isCrowded = node.needsFeeBySize();
+        }
+        staysCrowded = isCrowded;
+    }
+
+    private void pollForSpace(Instant deadline) throws NodeException, InterruptedException {
+        do {
             progress.accept(
                     "waiting for the next block, because this one is crowded; "
                             + tally.removed()
                             + " fewer coins so far");
             pace.sleep(POLL_INTERVAL);
-            isCrowded = node.needsFeeBySize();
-        }
-        staysCrowded = isCrowded;
+        } while (node.needsFeeBySize() && pace.now().isBefore(deadline));
     }
 }

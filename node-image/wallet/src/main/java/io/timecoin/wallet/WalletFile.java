@@ -50,8 +50,9 @@ public final class WalletFile implements AutoCloseable {
                             .build());
 
     private final Path file;
-    private final WalletLock lock;
+    private WalletLock lock;
     private final boolean renewed;
+    private boolean isReleased;
     private WalletCipher cipher;
     private Header header;
     private Wallet wallet;
@@ -260,6 +261,12 @@ public final class WalletFile implements AutoCloseable {
             Path file, WalletLock lock, JsonNode json, Bytes secret) {
         Header header = Header.of(json);
         WalletCipher cipher = WalletCipher.of(secret, header.salt(), header.cost());
+        return decrypt(cipher, header, json)
+                .map(content -> new WalletFile(file, lock, cipher, header, content, false));
+    }
+
+    /** Returns empty if the content was encrypted under another key or header. */
+    private static Optional<Wallet> decrypt(WalletCipher cipher, Header header, JsonNode json) {
         try {
             byte[] content =
                     cipher.decrypt(
@@ -268,8 +275,7 @@ public final class WalletFile implements AutoCloseable {
                                     : new byte[0],
                             bytes(json.path("nonce")),
                             header.toBytes());
-            return Optional.of(
-                    new WalletFile(file, lock, cipher, header, WalletCodec.read(content), false));
+            return Optional.of(WalletCodec.read(content));
         } catch (AEADBadTagException e) {
             return Optional.empty();
         }
@@ -334,7 +340,43 @@ public final class WalletFile implements AutoCloseable {
         header = changed.header;
     }
 
+    /** Lets other programs open the file. Until {@link #reacquire} succeeds, the content is stale and cannot be stored. */
+    void release() throws IOException {
+        isReleased = true;
+        lock.close();
+    }
+
+    /**
+     * Locks the file after {@link #release}, and reads what other programs have changed.
+     *
+     * @throws WalletException if another program has the file open, or has replaced it or its passphrase
+     */
+    void reacquire() throws WalletException, IOException {
+        WalletLock again = WalletLock.acquire(file);
+        try {
+            wallet =
+                    decrypt(cipher, header, readJson(file))
+                            .orElseThrow(() ->
+                                    new WalletException(
+                                            Reason.WRONG_PASSPHRASE,
+                                            file
+                                                    + " has been replaced or has a new passphrase; run the command again"));
+        } catch (IllegalArgumentException e) {
+            again.close();
+            throw new WalletException(Reason.DAMAGED, file + ": " + e.getMessage(), e);
+        } catch (WalletException | IOException | RuntimeException e) {
+            again.close();
+            throw e;
+        }
+        lock = again;
+        isReleased = false;
+    }
+
     private void store(Wallet content) throws IOException {
+        if (isReleased) {
+            throw new IOException(
+                    file + " cannot be changed, because another program may have it open");
+        }
         if (!lock.allowsWriting()) {
             throw new IOException(
                     file

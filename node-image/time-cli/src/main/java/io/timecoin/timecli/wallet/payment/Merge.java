@@ -83,6 +83,7 @@ public final class Merge extends WalletSubcommand {
                 online.settle();
             }
             Account account = online.account();
+            account.shareWhileMerging(spending.givenTimeout());
             Map<Hash, SpendOutcome> earlier =
                     spending.isDryRun() ? Map.of() : completeLastStep(online, account);
             if (!approve(account, target)) {
