@@ -89,7 +89,12 @@ public final class Planner {
     /** Plans the waves for a stopped network, assuming that all of its masternodes are live again. */
     public static List<List<String>> planOnceLive(
             Network network, RolloutScope scope, WaveLimits limits) {
-        return plan(network, scope, limits, network.quorum().faultTolerance(), _ -> false);
+        return plan(
+                network,
+                scope.withNoneDeferred(),
+                limits,
+                network.quorum().faultTolerance(),
+                _ -> false);
     }
 
     private static List<List<String>> plan(

@@ -43,6 +43,11 @@ public record RolloutScope(
                 target, Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of(), 0, Set.of());
     }
 
+    RolloutScope withNoneDeferred() {
+        return new RolloutScope(
+                target, stable, skipped, excused, Set.of(), unproven, joiningCanaries, leaving);
+    }
+
     /** Returns the masternodes that have yet to be restarted. */
     public List<Masternode> outdated(Network network) {
         return network.masternodes(one -> !one.isAssigned(target) && !skipped.contains(one.name()));

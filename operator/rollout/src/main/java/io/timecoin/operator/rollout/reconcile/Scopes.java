@@ -77,9 +77,7 @@ public final class Scopes {
                                 network.isLive(one)
                                         && context.proof().downOnStable().contains(one.name())
                                         && !context.proof().unproven().contains(one.name())
-                        : one ->
-                                context.input().hibernation().isEmpty()
-                                        && Outages.isAwayOnStable(context, one);
+                        : one -> Outages.isAwayOnStable(context, one);
         return names(network.masternodes(isDeferred));
     }
 
