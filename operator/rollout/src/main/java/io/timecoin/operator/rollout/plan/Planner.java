@@ -71,8 +71,7 @@ public final class Planner {
     private List<Masternode> queueOf(Masternode masternode, boolean isFree) {
         boolean isChanged = missingCanaries > 0 && scope.runsChange(masternode);
         if (!isFree) {
-            if (scope.unproven().contains(masternode.name())
-                    && (isChanged || missingCanaries == 0)) {
+            if (scope.unproven().contains(masternode.name()) && scope.runsChange(masternode)) {
                 return unprovenVoters;
             }
             return isChanged ? changedVoters : otherVoters;

@@ -1,0 +1,27 @@
+package io.timecoin.operator.rollout.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A halt lets a change reach every voter at once, so that all of them are unproven for whatever follows. */
+class ChangeAfterHaltTest {
+    private static final String CORRECTED = "time-node:1.2.0";
+    private static final List<String> AWAY = List.of("gold-0", "silver-0");
+    private static final TimeNetworkSpec FOUR =
+            ObservedRollout.withDefaults(ScalingTest.admitting("Free"), "2s");
+
+    @Test
+    void aCorrectionTakesTheUnprovenVotersBeforeOneThatIsRolledBackAlready() {
+        ObservedRollout rollout = new ObservedRollout(FOUR);
+        rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
+        rollout.until(() -> rollout.changed().size() == 3 && rollout.network.live() == 4);
+
+        rollout.scenario.upgrade(CORRECTED, Behaviour.GOOD);
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+}
