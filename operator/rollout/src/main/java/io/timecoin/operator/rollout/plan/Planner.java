@@ -66,6 +66,13 @@ public final class Planner {
                 .filter(one -> !RpcQueue.servesClients(one) && !scope.isDeferred(one))
                 .sorted(Comparator.comparing(Masternode::tier))
                 .forEach(one -> queueOf(one, isFree.test(one)).add(one));
+        unprovenVoters.sort(Comparator.comparing(this::hasSignedHead));
+    }
+
+    /** If more voters are unproven than the quorum can lose, it may depend on those of them that sign. */
+    private boolean hasSignedHead(Masternode voter) {
+        return network.nodeId(voter).map(network.activity()::lastSigned).orElse(0L)
+                >= network.height();
     }
 
     private List<Masternode> queueOf(Masternode masternode, boolean isFree) {

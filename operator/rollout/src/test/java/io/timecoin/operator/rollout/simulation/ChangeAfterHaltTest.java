@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.network.Revision;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,5 +25,28 @@ class ChangeAfterHaltTest {
         rollout.scenario.upgrade(CORRECTED, Behaviour.GOOD);
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void aCorrectionTakesTheVoterThatSignsNothingFirst() {
+        ObservedRollout rollout = new ObservedRollout(pausingOnFailure());
+        rollout.whileAway(
+                AWAY,
+                () -> {
+                    rollout.upgrade(Behaviour.GOOD);
+                    rollout.network.define(
+                            Revision.of(rollout.scenario.spec()), "gold", Behaviour.NEVER_SIGNS);
+                });
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
+        long missed = rollout.network.missedSlots();
+
+        rollout.scenario.upgrade(CORRECTED, Behaviour.GOOD);
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.network.missedSlots()).isEqualTo(missed);
+    }
+
+    private static TimeNetworkSpec pausingOnFailure() {
+        return Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause"));
     }
 }
