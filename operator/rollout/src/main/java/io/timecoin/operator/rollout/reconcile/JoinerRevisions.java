@@ -64,7 +64,20 @@ public final class JoinerRevisions {
     public static boolean waitForRollout(ReconcileContext context) {
         return context.active().isPresent()
                 && DroppedMasternodes.replacements(context.input()).stream()
-                        .anyMatch(one -> revisionFor(context, one).isEmpty());
+                        .anyMatch(one ->
+                                revisionFor(context, one).isEmpty()
+                                        || waitsForCorrection(context, one));
+    }
+
+    /** A joiner on the change needs a quorum of proven voters, and only a wave can prove one that runs an earlier change. */
+    private static boolean waitsForCorrection(ReconcileContext context, Masternode joiner) {
+        Network network = context.network();
+        return !context.history().stableHasPool(joiner.pool())
+                && network.masternodes(network::isVoter).stream()
+                        .filter(one -> context.proof().unproven().contains(one.name()))
+                        .anyMatch(one ->
+                                isOffStable(context, one)
+                                        && !one.isAssigned(context.target().id()));
     }
 
     private static boolean isOffStable(ReconcileContext context, Masternode masternode) {

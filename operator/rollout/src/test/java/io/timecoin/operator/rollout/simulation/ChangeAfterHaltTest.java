@@ -46,6 +46,21 @@ class ChangeAfterHaltTest {
         assertThat(rollout.network.missedSlots()).isEqualTo(missed);
     }
 
+    @Test
+    void aCorrectionThatRenamesAPoolProvesTheVotersBeforeTheReplacementJoins() {
+        ObservedRollout rollout = new ObservedRollout(pausingOnFailure());
+        rollout.network.admitMasternodes();
+        rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.PAUSED);
+
+        rollout.scenario.edit(tree ->
+                tree.put("image", CORRECTED).withObject("/masternodes/0").put("name", "main"));
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(rollout.network.isMember("main-0")).isTrue();
+        assertThat(rollout.network.isMember("gold-0")).isFalse();
+    }
+
     private static TimeNetworkSpec pausingOnFailure() {
         return Networks.withRollout(FOUR, rollout -> rollout.put("onFailure", "Pause"));
     }
