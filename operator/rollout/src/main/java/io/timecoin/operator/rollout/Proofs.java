@@ -8,6 +8,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Move;
+import io.timecoin.operator.rollout.reconcile.Outages;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
@@ -94,11 +95,20 @@ final class Proofs {
                         network
                                 .masternodes(one -> names.contains(one.name()) && network.isUp(one))
                                 .stream());
+        // The change does not cure one that needs only its host, so a rollback must gate it.
+        List<String> away =
+                names(
+                        network
+                                .masternodes(one ->
+                                        names.contains(one.name())
+                                                && Outages.isAwayOnStable(context, one))
+                                .stream());
         boolean areKnown = context.proof().unproven().containsAll(names);
         return PartialDecision.of(
                 context,
                 state ->
                         (areKnown ? state : state.addUnproven(names).restartGates())
+                                .noteLiveOnStable(away)
                                 .lose(List.of(), up));
     }
 

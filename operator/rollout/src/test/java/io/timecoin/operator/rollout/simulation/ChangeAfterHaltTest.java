@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,17 @@ class ChangeAfterHaltTest {
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.COMPLETE);
         assertThat(rollout.network.isMember("main-0")).isTrue();
         assertThat(rollout.network.isMember("gold-0")).isFalse();
+    }
+
+    @Test
+    void aRollbackGatesTheVotersThatWereOnlyAwayAsTheChangeBegan() {
+        ObservedRollout rollout = new ObservedRollout(FOUR);
+        rollout.network.syncSlowly("gold-0", Duration.ofMinutes(1));
+
+        rollout.whileAway(AWAY, () -> rollout.upgrade(Behaviour.NEVER_APPROVES));
+
+        assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(rollout.network.live()).isEqualTo(4);
     }
 
     private static TimeNetworkSpec pausingOnFailure() {
