@@ -6,6 +6,8 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,28 @@ class ChangeAfterHaltTest {
 
         assertThat(rollout.toEnd()).isEqualTo(RolloutStep.ROLLED_BACK);
         assertThat(rollout.network.live()).isEqualTo(4);
+    }
+
+    @Test
+    void aRollbackThatSwitchesToAllAtOnceDoesNotCallItsOwnRestartALoss() {
+        ObservedRollout rollout = new ObservedRollout(FOUR).upgrade(Behaviour.GOOD).untilChanged(3);
+        FakeNetwork network = rollout.until(() -> rollout.network.live() == 4).network;
+        List<String> changed = rollout.changed();
+        rollout.scenario.annotate(
+                AbortAnnotation.ANNOTATION, rollout.scenario.rollout().revision());
+        rollout.until(() -> rollout.changed().size() < changed.size());
+        String restarting =
+                changed.stream()
+                        .filter(name -> !rollout.changed().contains(name))
+                        .findFirst()
+                        .orElseThrow();
+
+        network.node(restarting).upAt = network.now().plusSeconds(40);
+        network.breakHost(rollout.changed().getFirst(), true);
+        rollout.run(Duration.ofSeconds(30));
+
+        assertThat(rollout.changed()).isEmpty();
+        assertThat(rollout.scenario.eventMessages(EventReason.MASTERNODE_LOST)).isEmpty();
     }
 
     private static TimeNetworkSpec pausingOnFailure() {
