@@ -42,10 +42,16 @@ final class Proofs {
                 names(UnprovenVoters.of(context).excused().stream().filter(network::isUp));
         List<String> seated =
                 names(network.masternodes(one -> isJustSeated(context, one)).stream());
+        // The gates ask more of a voter than of the standby that it was.
+        List<String> seatedOnChange =
+                names(
+                        network.masternodes(Scopes.current(context)::runsChange).stream()
+                                .filter(one -> seated.contains(one.name())));
         return PartialDecision.of(
                         context,
                         state ->
                                 state.addUnproven(joiners)
+                                        .addUnproven(seatedOnChange)
                                         .noteSeated(seated)
                                         .noteLiveOnStable(liveOnStable)
                                         .lose(List.of(), up))
