@@ -6,6 +6,7 @@ import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.JoinerRevisions;
 import io.timecoin.operator.rollout.reconcile.Move;
 import io.timecoin.operator.rollout.reconcile.Outages;
@@ -36,7 +37,10 @@ final class Proofs {
                         network
                                 .masternodes(one ->
                                         network.isUp(one)
-                                                && LostMasternodes.isOnStable(context, one))
+                                                && context.stable()
+                                                        .map(Revision::id)
+                                                        .filter(one::hasTemplateOf)
+                                                        .isPresent())
                                 .stream());
         List<String> up =
                 names(UnprovenVoters.of(context).excused().stream().filter(network::isUp));
