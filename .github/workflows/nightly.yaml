@@ -73,6 +73,15 @@ jobs:
         uses: actions/upload-artifact@v7
         with: {name: mutants, path: target/mutants}
 
+  planted-defects:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: .ci/planted-defects
+
   generated-clusters:
     runs-on: ubuntu-24.04
     timeout-minutes: 240

@@ -5,5 +5,7 @@ enum Defect {
     /** Signs blocks, but never proposes one. */
     NEVER_PROPOSES,
     /** Asks for more than any host has. */
-    UNSCHEDULABLE
+    UNSCHEDULABLE,
+    /** Has an image that no host can pull. */
+    UNPULLABLE
 }

@@ -2,10 +2,8 @@ package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** What each revision of a {@link FakeNetwork} does to the nodes that run it. A pool's own entry overrides the revision's. */
 final class FakeImages {
@@ -14,7 +12,6 @@ final class FakeImages {
     private final Map<Key, Behaviour> behaviours = new HashMap<>();
     private final Map<Key, Defect> defects = new HashMap<>();
     private final Map<String, String> versions = new HashMap<>();
-    private final Set<String> missing = new HashSet<>();
 
     void define(Revision revision, Optional<String> pool, Behaviour behaviour) {
         behaviours.put(new Key(revision.id(), pool), behaviour);
@@ -25,14 +22,10 @@ final class FakeImages {
         defects.put(new Key(revision.id(), pool), defect);
     }
 
-    void lose(Revision revision) {
-        missing.add(revision.id());
-    }
-
     /** Gives a node that has just started the traits of its revision, and those of its own ailment. */
     void imprint(FakeNode node) {
         Optional<Defect> defect = find(defects, node);
-        node.imageMissing = missing.contains(node.running);
+        node.imageMissing = defect.equals(Optional.of(Defect.UNPULLABLE));
         node.version = versions.getOrDefault(node.running, "");
         node.behaviour =
                 node.crashesOn.test(node.running)

@@ -45,6 +45,8 @@ public final class FakeNetwork {
     private boolean asks;
     private long withoutQuorum;
     private Instant now;
+    private Instant quorumSeenAt = Instant.EPOCH;
+    private Instant decidedAt;
     private long height;
     private long missed;
     private Duration clockError = Duration.ZERO;
@@ -53,6 +55,7 @@ public final class FakeNetwork {
         this.interval = interval;
         genesis = start;
         now = start;
+        decidedAt = start;
     }
 
     /** Adds a genesis masternode. */
@@ -149,8 +152,10 @@ public final class FakeNetwork {
 
     /** From now on, the masternode crashes on the revisions with these IDs. Any other revision cures it. */
     void crashOn(String name, Predicate<String> revisions) {
-        node(name).crashesOn = revisions;
-        images.imprint(node(name));
+        FakeNode node = node(name);
+        node.crashesOn = revisions;
+        node.wasDisturbed = true;
+        images.imprint(node);
     }
 
     /** From now on, the masternode finds no host on the revisions with these IDs. Any other revision cures it. */
@@ -201,6 +206,20 @@ public final class FakeNetwork {
 
     public long height() {
         return height;
+    }
+
+    Duration interval() {
+        return interval;
+    }
+
+    /** When a quorum was last {@link #live}; long ago if never. */
+    Instant quorumSeenAt() {
+        return quorumSeenAt;
+    }
+
+    /** When the last block came. */
+    Instant decidedAt() {
+        return decidedAt;
     }
 
     public long missedSlots() {
@@ -348,7 +367,7 @@ public final class FakeNetwork {
 
     /** Makes this revision's image impossible to pull. */
     public void loseImage(Revision revision) {
-        images.lose(revision);
+        define(revision, Defect.UNPULLABLE);
     }
 
     public String revisionOf(String name) {
@@ -363,7 +382,7 @@ public final class FakeNetwork {
             long idle = Duration.between(now, nextEvent(end)).minusNanos(1).dividedBy(STEP);
             if (idle > 0) {
                 pass(STEP.multipliedBy(idle));
-                withoutQuorum += voters().isEmpty() ? idle : 0;
+                countQuorum(idle);
             }
         }
     }
@@ -376,7 +395,15 @@ public final class FakeNetwork {
         }
         decideBlocks();
         letOneGo();
-        withoutQuorum += voters().isEmpty() ? 1 : 0;
+        countQuorum(1);
+    }
+
+    private void countQuorum(long steps) {
+        if (voters().isEmpty()) {
+            withoutQuorum += steps;
+        } else {
+            quorumSeenAt = now;
+        }
     }
 
     private void pass(Duration time) {
@@ -468,6 +495,7 @@ public final class FakeNetwork {
             }
             List<FakeNode> voters = voters();
             height++;
+            decidedAt = now;
             sign();
             changeOne();
             boolean late = now.isAfter(slot.plus(interval));

@@ -67,12 +67,18 @@ final class FakeNode {
     /** The IDs of the revisions on which this node alone finds no host. */
     Predicate<String> unschedulableOn = _ -> false;
 
+    /** Whether one of these two is set. */
+    boolean isAiling;
+
     boolean unschedulable;
     boolean proposes = true;
     boolean votesLate;
 
     /** The height from which it approves payments again. */
     long abstainsUntil;
+
+    /** How many rebuilds it has begun. */
+    int rebuilds;
 
     Duration syncTime = Duration.ZERO;
     Duration nextRebuild = Duration.ZERO;
@@ -124,6 +130,7 @@ final class FakeNode {
     }
 
     void beginRebuild(Duration length) {
+        rebuilds++;
         rebuildLength = length;
         rebuildLeft = length;
     }

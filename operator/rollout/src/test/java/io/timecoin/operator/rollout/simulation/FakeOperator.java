@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Decision;
@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.PreflightResult;
+import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Workloads;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.EventReason;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A minimal platform around the rollout core. It is stateless: the status goes through JSON after each step, as if another process took
@@ -40,9 +40,12 @@ public final class FakeOperator {
 
     private final FakeNetwork network;
     private final String owner;
+    private Optional<TimeNetworkSpec> spec = Optional.empty();
     private String storedJson = write(TimeNetworkStatus.builder().build());
     private TimeNetworkStatus stored = parse(storedJson);
     private int storedVersion;
+
+    final Halts halts;
 
     /** The revisions whose ConfigMap has been deleted. */
     final Set<String> pruned = new TreeSet<>();
@@ -66,6 +69,7 @@ public final class FakeOperator {
     FakeOperator(FakeNetwork network, String owner) {
         this.network = network;
         this.owner = owner;
+        halts = new Halts(network);
     }
 
     /** The state that a leader read before deciding. */
@@ -77,6 +81,7 @@ public final class FakeOperator {
     }
 
     public Read read() {
+        halts.look();
         Observation observed =
                 network.observeThoseOf(owner)
                         .withWorkloads(
@@ -119,6 +124,7 @@ public final class FakeOperator {
     }
 
     public Decision decide(TimeNetwork resource, Read read) {
+        spec = Optional.of(resource.getSpec());
         return Rollout.decide(resource, read.observed(), read.status(), read.now());
     }
 
@@ -134,7 +140,16 @@ public final class FakeOperator {
         }
         storedVersion++;
         events.addAll(decision.events());
+        halts.decided(spec.orElseThrow(), read.now());
+        if (decision.events().stream().anyMatch(FakeOperator::endsRollout)) {
+            halts.end();
+        }
         return true;
+    }
+
+    private static boolean endsRollout(RolloutEvent event) {
+        return event.reason() == EventReason.ROLLOUT_COMPLETE
+                || event.reason() == EventReason.ROLLED_BACK;
     }
 
     public void act(Read read, Decision decision) {
@@ -149,7 +164,8 @@ public final class FakeOperator {
                         violations.add(name + " was stopped for a template that cannot start");
                     }
                     if (network.isMember(owner + name)) {
-                        check(read.status().rollout(), name);
+                        check(read, name, revision);
+                        halts.restarted();
                     } else if (!isInWave(read, name)) {
                         checkIntent(read, name);
                     }
@@ -236,14 +252,16 @@ public final class FakeOperator {
                 .toList();
     }
 
-    private void check(@Nullable RolloutStatus intent, String name) {
-        if (intent == null || !intent.upgrading().contains(name)) {
+    /** Only the spec and a chain that has really halted allow a restart that the quorum cannot spare. */
+    private void check(Read read, String name, String revision) {
+        if (!isInWave(read, name)) {
             violations.add(name + " was replaced without a stored intent");
         }
-        boolean wasLive = network.isLive(owner + name);
-        boolean protectedStrategy =
-                intent != null && intent.strategy() != RolloutStrategy.ALL_AT_ONCE;
-        if (protectedStrategy && wasLive && network.live() - 1 < network.quorum().votes()) {
+        boolean isReturn = !revision.equals(Revision.of(spec.orElseThrow()).id());
+        boolean isExempt = isReturn ? halts.allowAnyReturn() : halts.allowAnyChange();
+        if (!isExempt
+                && network.isLive(owner + name)
+                && network.live() <= network.quorum().votes()) {
             violations.add(name + " was taken although quorum could not spare it");
         }
     }

@@ -4,7 +4,6 @@ import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.network.Revision;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,7 +11,15 @@ import java.util.stream.Collectors;
 /** The templates that a platform stores for each revision, and the equivalences that it reports from them. */
 final class FakeRevisions {
     /** What the masternodes of a pool run. */
-    record Template(String image, Object settings, Optional<String> restartAt) {}
+    record Template(
+            String image, Map<String, String> labels, Object env, Optional<String> restartAt) {
+        /** Whether it differs in nothing but {@code restartAt}. */
+        boolean runsLike(Template other) {
+            return image.equals(other.image)
+                    && labels.equals(other.labels)
+                    && env.equals(other.env);
+        }
+    }
 
     private final FakeNetwork network;
     private final Map<String, Map<String, Template>> templates = new HashMap<>();
@@ -29,8 +36,8 @@ final class FakeRevisions {
         Map<String, Template> pools =
                 templates.computeIfAbsent(Revision.of(spec).id(), _ -> new HashMap<>());
         for (MasternodePool pool : spec.masternodes()) {
-            Object settings = List.of(pool.labels(), pool.env());
-            pools.put(pool.name(), new Template(spec.image(), settings, restartAt));
+            pools.put(
+                    pool.name(), new Template(spec.image(), pool.labels(), pool.env(), restartAt));
         }
         if (!isStable) {
             network.nodes()
@@ -41,7 +48,8 @@ final class FakeRevisions {
                                                     node.pool,
                                                     new Template(
                                                             spec.image(),
-                                                            old.settings(),
+                                                            old.labels(),
+                                                            old.env(),
                                                             old.restartAt()))));
         }
     }
@@ -52,13 +60,19 @@ final class FakeRevisions {
                 .map(known ->
                         new Template(
                                 known.image(),
-                                known.settings(),
+                                known.labels(),
+                                known.env(),
                                 known.restartAt()
                                         .filter(value -> restartAt.equals(Optional.of(value)))));
     }
 
     private Optional<Template> stored(String revision, String pool) {
         return Optional.ofNullable(templates.getOrDefault(revision, Map.of()).get(pool));
+    }
+
+    /** The templates of a revision, by pool. */
+    Map<String, Template> poolsOf(String revision) {
+        return Map.copyOf(templates.getOrDefault(revision, Map.of()));
     }
 
     Optional<Template> assignedTo(FakeNode node) {

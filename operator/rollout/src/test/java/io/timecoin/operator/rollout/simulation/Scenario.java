@@ -43,12 +43,14 @@ public final class Scenario {
     public final FakeOperator operator;
     final FakeRevisions revisions;
     private TimeNetworkSpec spec;
+    private String revision;
     private boolean reportsEquivalence;
     private long maxStepSeconds = MAX_STEP_SECONDS;
     private Map<String, String> annotations = Map.of();
 
     private Scenario(TimeNetworkSpec spec) {
         this.spec = spec;
+        revision = Revision.of(spec).id();
         network = new FakeNetwork(START, spec.chain().blockInterval().duration());
         prepare(spec, pool -> pool.tier() != Tier.NONE);
         network.names().forEach(network::admit);
@@ -140,9 +142,10 @@ public final class Scenario {
     /** Applies a new spec whose revision has this behaviour. */
     public Scenario apply(TimeNetworkSpec next, Behaviour behaviour) {
         spec = next;
+        revision = Revision.of(next).id();
         prepare(next, pool -> network.admitsMasternodes() || pool.tier() == Tier.NONE);
         StableRevision stable = status().stable();
-        boolean isStable = stable != null && stable.revision().equals(Revision.of(next).id());
+        boolean isStable = stable != null && stable.revision().equals(revision);
         revisions.store(next, isStable);
         if (!isStable) {
             network.define(Revision.of(next), behaviour);
@@ -156,6 +159,16 @@ public final class Scenario {
 
     public TimeNetworkSpec spec() {
         return spec;
+    }
+
+    /** The ID of the spec's revision. */
+    String revision() {
+        return revision;
+    }
+
+    /** Whether the owner or a lost volume keeps the operator from restarting anything. */
+    boolean isSuspended() {
+        return spec.rollout().paused() || operator.lastCopies.isPresent();
     }
 
     public TimeNetworkStatus status() {
@@ -241,14 +254,13 @@ public final class Scenario {
                 withBlocks(Duration.ofMinutes(5)),
                 status ->
                         status.rollout() != null
-                                && status.rollout().revision().equals(Revision.of(spec).id())
+                                && status.rollout().revision().equals(revision)
                                 && status.rollout().wave() == wave
                                 && status.rollout().deadlineAt() != null);
     }
 
     /** Runs until the rollout of the current spec reaches this step. */
     public Duration runUntil(RolloutStep step) {
-        String revision = Revision.of(spec).id();
         return runUntil(
                 withBlocks(Duration.ofMinutes(30)),
                 status ->
