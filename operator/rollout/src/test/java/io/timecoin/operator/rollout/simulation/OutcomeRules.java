@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Checks how rollouts end: a good change is not failed, a bad one does not complete, and one that stops the blocks fails soon. */
 final class OutcomeRules {
     /** Two minutes, and the time to the next look. */
-    private static final Duration LONGEST_STANDSTILL = Duration.ofSeconds(120).plus(Halts.ABSENCE);
+    private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2).plus(Halts.ABSENCE);
 
     /** The wave of a voter that stays down ends first. Its gates need up to this long, beyond their blocks. */
     private static final Duration GATES = Duration.ofMinutes(1);
