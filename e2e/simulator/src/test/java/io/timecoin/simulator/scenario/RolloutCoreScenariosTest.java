@@ -82,21 +82,24 @@ class RolloutCoreScenariosTest {
     }
 
     @Test
-    void tenMasternodesWithACanaryRunTheNewImageWithinFiveMinutesBetweenTenMinuteBlocks() {
+    void tenMasternodesWithACanaryWaitForOneTenMinuteBlockAndTheFinalGateForAnother() {
         Cluster mainnet = new Cluster(10, TEN_MINUTES);
         mainnet.operator.configure(rollout -> rollout.put("canary", 1));
         mainnet.running(CURRENT);
-        // Worst case: a block is due in the middle of the rollout, and a wave waits for it.
+        // The block that proves the canary is due a minute after the start.
         mainnet.network.run(Duration.ofMinutes(9));
         long height = mainnet.network.height();
 
         assertThat(mainnet.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
-        assertThat(mainnet.network.height()).isEqualTo(height + 3);
+        assertThat(mainnet.network.height()).isEqualTo(height + 2);
     }
 
     @Test
     void peersOfTheFirstReleaseSeeTheProbeSoNoWaveWaitsForABlock() {
         Cluster cluster = new Cluster(4, TEN_MINUTES).running(LATE_1_0);
+        // Without the wait for the first block, only heartbeats could make a wave wait.
+        cluster.operator.configure(
+                rollout -> rollout.withObject("/gates/blocks").put("when", "Final"));
 
         assertThat(cluster.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
     }
