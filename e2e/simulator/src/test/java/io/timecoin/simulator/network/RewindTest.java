@@ -343,6 +343,44 @@ class RewindTest {
     }
 
     @Test
+    void aFaultyVoterThatShowsAnEarlierRewindBlockNeitherStopsTheNextRewindNorMakesAVoterUnready() {
+        rewind(voters);
+        network.startAll();
+        awaitNewBranch(voters);
+        CertifiedBlock earlier = first.block(branch(first).height()).orElseThrow();
+        List<VirtualNode> honest = voters.subList(0, 3);
+        rewind(voters);
+        network.run(SOON);
+        last.corrupt((message, _) ->
+                switch (message) {
+                    case ChainStatus _ ->
+                            List.of(
+                                    new ChainStatus(
+                                            earlier.height(),
+                                            earlier.block().hash(),
+                                            Optional.of(
+                                                    ConsensusWire.toWire(earlier.certificate())),
+                                            Optional.of(Long.MAX_VALUE),
+                                            Optional.of(
+                                                    new Branch(
+                                                            earlier.height(),
+                                                            network.now().toEpochMilli())),
+                                            Optional.empty()));
+                    case ConsensusMessage _ -> List.of();
+                    case Message other -> List.of(other);
+                });
+        network.conditions().drop((_, _, message) -> message instanceof ConsensusMessage);
+
+        network.start(last);
+        honest.forEach(network::start);
+        network.run(SOON);
+
+        assertThat(honest).allMatch(voter -> voter.status().readiness().ready());
+        network.conditions().stopDropping();
+        awaitNewBranch(honest);
+    }
+
+    @Test
     void theCertificateOfADroppedRewindBlockProvesNoHeight() {
         VirtualDisk older = backup;
         network.run(Duration.ofMinutes(2));

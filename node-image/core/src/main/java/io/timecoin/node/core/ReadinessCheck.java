@@ -75,6 +75,7 @@ final class ReadinessCheck {
                 .or(this::behind)
                 .or(this::leftBehind)
                 .or(() -> abstaining(now))
+                .or(() -> notVoting(now))
                 .map(reason -> new Readiness(false, reason))
                 .orElseGet(() ->
                         new Readiness(
@@ -168,7 +169,8 @@ final class ReadinessCheck {
     private Optional<String> leftBehind() {
         return sync.lacksRewindBlock()
                 ? Optional.of(
-                        "lacks a rewind block that a peer has. If that lasts, it is connected to too few voters: restore the backup again without --rewind")
+                        "lacks a rewind block that too few voters report: connect it to more of them. If it cannot reach them, and their"
+                                + " owners confirm that the chain has continued, restore the backup again without --rewind")
                 : Optional.empty();
     }
 
@@ -185,6 +187,20 @@ final class ReadinessCheck {
                                 + through.getAsLong()
                                 + wayOutOfStall(now))
                 : Optional.empty();
+    }
+
+    private Optional<String> notVoting(Instant now) {
+        long next = chain.height() + 1;
+        if (!chain.members().contains(own) || driver.isDeciding(next) || !sync.isNextOverdue(now)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "does not vote on the overdue block %d yet: it waits for %s"
+                        .formatted(
+                                next,
+                                sync.isIdle()
+                                        ? "the heights of a quorum, because it has no signing record"
+                                        : "a peer that has shown its certificate"));
     }
 
     /** A node cannot tell whether the missing voters are down or abstain too, so it names both remedies. */

@@ -28,6 +28,7 @@ final class VoterConnections {
     private final PresenceTracker presence;
     private final VoterActivity activity;
     private MemberSet applied;
+    private long appliedNumber;
 
     VoterConnections(
             PublicKey own,
@@ -45,12 +46,13 @@ final class VoterConnections {
         this.presence = presence;
         this.activity = activity;
         this.applied = chain.members();
+        this.appliedNumber = chain.membership().number();
     }
 
-    /** Applies the voter set if it has changed. */
+    /** Applies the voter set if it has changed. A rewind or a recovery can begin one with the same voters. */
     void recheck(Instant now) {
         MemberSet members = chain.members();
-        if (members.equals(applied)) {
+        if (members.equals(applied) && chain.membership().number() == appliedNumber) {
             return;
         }
         members.members().stream()
@@ -58,6 +60,7 @@ final class VoterConnections {
                 .filter(key -> !applied.contains(key))
                 .forEach(key -> activity.joined(key, chain.height()));
         applied = members;
+        appliedNumber = chain.membership().number();
         SortedSet<NodeId> nodes = new TreeSet<>();
         members.members().forEach(member -> nodes.add(member.nodeId()));
         peerEffects.perform(peers.step(new PeerEvent.MembersChanged(nodes), now));

@@ -31,10 +31,12 @@ import java.util.function.UnaryOperator;
  * from voting by replaying a certificate from a branch that a rewind has dropped. That does not apply while a repair has
  * left it below its own votes: it cannot vote there, and only a full node may still have those blocks.
  *
- * <p>The voter set changes, so this node may know none of the signers of a peer's head. While no peer has proved a
- * greater height, it downloads one range at a time on such an unverified claim. Those blocks carry their own
+ * <p>The voter set changes, so this node may know none of the signers of a peer's head. Unless a peer that is as reliable
+ * is sending the next block, it downloads one range at a time on such an unverified claim. Those blocks carry their own
  * certificates and introduce the later voters. A claim is never a target, so a false one cannot stop a node from
  * voting.
+ *
+ * <p>No peer can make the node wait for good: see {@link #stillLacksBlocks}.
  *
  * <p>A trusted checkpoint is a target even before any peer has proved a height. Once the node is at the head, {@link
  * MembershipBackfill} and {@link Backfill} add the missing older blocks.
@@ -56,6 +58,9 @@ public final class BlockSync {
     private long proven;
     private long committed;
     private boolean asking = true;
+
+    /** The head at which the node has waited a whole timeout for the next block. */
+    private long stalledAt = -1;
 
     /**
      * Creates a sync that starts from the stored chain.
@@ -134,6 +139,16 @@ public final class BlockSync {
         return updatePeerChain(peer, chain -> chain.proved(height));
     }
 
+    /**
+     * Records a certificate of a later branch. It may be that of a rehearsal with the same keys, so a distant one is only a claim
+     * while a quorum of this node's voters is no further than it.
+     */
+    public List<SyncEffect> provedOnLaterBranch(ConnectionId peer, long height) {
+        return height > head + 1 && followsVoters() && hasQuorumAtHead()
+                ? claimed(peer, height)
+                : updatePeerChain(peer, chain -> chain.provedOnLaterBranch(height));
+    }
+
     /** Records that the peer claims this height, with a certificate from voters that this node does not know. */
     public List<SyncEffect> claimed(ConnectionId peer, long height) {
         return updatePeerChain(peer, chain -> chain.withClaimed(height));
@@ -198,6 +213,47 @@ public final class BlockSync {
         return effects;
     }
 
+    /** Whether the node lacks blocks that a peer has proved, or that it had before a repair. */
+    public boolean lacksBlocks() {
+        return isBehind() || head < votesAbove;
+    }
+
+    /**
+     * Handles a {@link SyncSettings#requestTimeout} throughout which the node {@linkplain #lacksBlocks lacked blocks}.
+     *
+     * <p>If no block has come, it asks the peers that are not known to have the next one. It casts no votes meanwhile, so nothing else
+     * would tell it that they have got further. It also stops waiting for a single block: see {@link #mayDecideNext}.
+     *
+     * <p>Once a quorum of its voters is no further than it, a voter forgets the certificates of other voter sets and branches. Unlike
+     * those of its own set, they do not show that any honest node has the blocks.
+     *
+     * @param headBefore the head when the timeout began
+     */
+    public List<SyncEffect> stillLacksBlocks(long headBefore) {
+        List<ConnectionId> doubted =
+                followsVoters() && hasQuorumAtHead()
+                        ? peers.ids(peer -> peer.chain().isUnverifiedAbove(head))
+                        : List.of();
+        doubted.forEach(id -> peers.update(id, peer -> peer.with(peer.chain().onlyVerified())));
+        List<ConnectionId> asked = doubted;
+        if (head == headBefore) {
+            stalledAt = head;
+            asked = peers.ids(peer -> !peer.chain().answered() || !peer.chain().has(head + 1));
+        }
+        List<SyncEffect> effects = new ArrayList<>();
+        asked.forEach(peer -> effects.add(new RequestStatus(peer)));
+        advance(effects);
+        return effects;
+    }
+
+    /**
+     * Whether the node may take part in the height above its head. A certificate for just that height delays it by one timeout: faulty
+     * voters may be the only ones to have it, and the honest ones must then decide the block again. The download continues.
+     */
+    public boolean mayDecideNext() {
+        return !asking && (!isBehind() || (stalledAt == head && hasCaughtUp()));
+    }
+
     /** Requests every peer's chain height. */
     public List<SyncEffect> requestAllStatuses() {
         return peers.ids(_ -> true).stream().<SyncEffect>map(RequestStatus::new).toList();
@@ -232,6 +288,13 @@ public final class BlockSync {
     /** Whether a quorum of voters, including this node if it is one, has reported its height. */
     public boolean hasQuorumResponded() {
         return peers.answeredMembers() + (ownMember ? 1 : 0) >= quorum;
+    }
+
+    /** Like {@link #hasQuorumResponded}, without the voters that are above this node's head. */
+    public boolean hasQuorumAtHead() {
+        return peers.chainsOfMembers().filter(chain -> chain.isAtOrBelow(head)).count()
+                        + (ownMember ? 1 : 0)
+                >= quorum;
     }
 
     /** Whether any peer has reported its height. */
@@ -283,15 +346,13 @@ public final class BlockSync {
         fetcher.deliver(backfill::next, block -> backfill.prepend(block, effects), effects);
         fetcher.deliver(() -> head + 1, this::append, effects);
         fetcher.dropUpTo(head);
-        boolean followsVoters = ownMember && hasQuorumResponded() && head >= votesAbove;
+
         List<PeerChain> targets =
-                (followsVoters ? peers.chainsOfMembers() : peers.chains()).toList();
+                (followsVoters() ? peers.chainsOfMembers() : peers.chains()).toList();
         proven = targets.stream().mapToLong(PeerChain::proven).max().orElse(0);
         committed = targets.stream().mapToLong(PeerChain::committed).max().orElse(0);
         fetcher.requestNew(head, target(), effects);
-        if (proven <= head) {
-            fetcher.followClaim(head, effects);
-        }
+        fetcher.followClaim(head, effects);
         if (asking && !isBehind() && hasQuorumResponded()) {
             asking = false;
         }
@@ -299,6 +360,10 @@ public final class BlockSync {
             changes.advance(peers, effects);
             backfill.missing(head).ifPresent(range -> fetcher.requestOld(range, effects));
         }
+    }
+
+    private boolean followsVoters() {
+        return ownMember && hasQuorumResponded() && head >= votesAbove;
     }
 
     private Optional<String> append(CertifiedBlock block) {

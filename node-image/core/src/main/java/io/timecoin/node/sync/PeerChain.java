@@ -8,9 +8,11 @@ package io.timecoin.node.sync;
  * @param proven the highest height for which it sent a valid certificate
  * @param claimed its height according to a certificate that this node cannot verify yet
  * @param committed a height that some honest node has, derived from a proof sent before the peer timed out
+ * @param verified the highest height that it has proved under this node's present voter set and branch
  */
-record PeerChain(boolean answered, long lowest, long proven, long claimed, long committed) {
-    static final PeerChain UNKNOWN = new PeerChain(false, 1, 0, 0, 0);
+record PeerChain(
+        boolean answered, long lowest, long proven, long claimed, long committed, long verified) {
+    static final PeerChain UNKNOWN = new PeerChain(false, 1, 0, 0, 0, 0);
 
     /** Whether the peer can serve the block at this height. */
     boolean has(long height) {
@@ -23,15 +25,47 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
     }
 
     PeerChain withLowest(long from) {
-        return new PeerChain(answered, from, proven, claimed, committed);
+        return new PeerChain(answered, from, proven, claimed, committed, verified);
     }
 
     PeerChain withClaimed(long height) {
-        return new PeerChain(answered, lowest, proven, height, committed);
+        return new PeerChain(answered, lowest, proven, height, committed, verified);
     }
 
     PeerChain proved(long height) {
-        return new PeerChain(true, lowest, Math.max(height, proven), claimed, committed);
+        return new PeerChain(
+                true,
+                lowest,
+                Math.max(height, proven),
+                claimed,
+                committed,
+                Math.max(height, verified));
+    }
+
+    /** The same, for a certificate of a branch that this node has not reached. */
+    PeerChain provedOnLaterBranch(long height) {
+        return new PeerChain(true, lowest, Math.max(height, proven), claimed, committed, verified);
+    }
+
+    /** Whether the peer has reported a head that is not above this one. */
+    boolean isAtOrBelow(long head) {
+        return answered && proven <= head;
+    }
+
+    /** Whether only a certificate of another voter set or branch puts the peer above this head. */
+    boolean isUnverifiedAbove(long head) {
+        return Math.max(proven, committed) > Math.max(head, verified);
+    }
+
+    /** Forgets such certificates, so that the peer must report its height again. */
+    PeerChain onlyVerified() {
+        return new PeerChain(
+                false,
+                lowest,
+                Math.min(proven, verified),
+                claimed,
+                Math.min(committed, verified - 1),
+                verified);
     }
 
     /**
@@ -39,11 +73,11 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
      * are certain to exist elsewhere: a faulty peer that withholds the head must not stop this node from voting on it.
      */
     PeerChain afterTimeout() {
-        return new PeerChain(false, lowest, 0, 0, Math.max(committed, proven - 1));
+        return new PeerChain(false, lowest, 0, 0, Math.max(committed, proven - 1), verified);
     }
 
     /** Resets the committed height: only current voters' signatures count, as former ones may sell their keys. */
     PeerChain inNextSet() {
-        return new PeerChain(answered, lowest, proven, claimed, 0);
+        return new PeerChain(answered, lowest, proven, claimed, 0, 0);
     }
 }

@@ -30,13 +30,14 @@ final class SyncPeers {
                 id, before == null ? SyncPeer.connected(node, member) : before.reconnected(member));
     }
 
-    /** Removes the peer and returns whether it was known. */
+    /** Removes the peer and returns whether it was known. Leaving a request open again is a fault, or reconnecting would evade every timeout. */
     boolean remove(ConnectionId id) {
         SyncPeer gone = peers.remove(id);
         if (gone == null) {
             return false;
         }
-        SyncPeer kept = gone.abandoned();
+        boolean evades = gone.request().isPresent() && gone.mayAnswerLate();
+        SyncPeer kept = evades ? gone.abandoned().demoted() : gone.abandoned();
         disconnected.remove(kept.node());
         if (kept.faults() > 0 || kept.mayAnswerLate()) {
             disconnected.put(kept.node(), kept);

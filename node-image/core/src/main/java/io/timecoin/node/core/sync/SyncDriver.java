@@ -58,6 +58,9 @@ public final class SyncDriver {
     /** Several times what a healthy network takes to decide. */
     private static final Duration OVERDUE_AFTER = Duration.ofSeconds(5);
 
+    /** The node's head at some time. */
+    private record Mark(long head, Instant at) {}
+
     private final LocalChain chain;
     private final FinalityDriver finality;
     private final ConsensusDriver driver;
@@ -70,9 +73,16 @@ public final class SyncDriver {
     private final Step<NodeEffect> step;
     private final PublicKey own;
     private final boolean mirror;
+    private final Duration requestTimeout;
     private final BlockSync sync;
     private final SyncProgress progress = new SyncProgress();
     private Instant polledAt = Instant.MIN;
+
+    /** When the present timeout began, while the node lacks blocks. */
+    private Optional<Mark> lacking = Optional.empty();
+
+    /** When the node started with its head, or reached it. */
+    private Mark reached = new Mark(-1, Instant.MAX);
 
     /** Creates a driver; {@code peerTable} handles an event at once, and may call {@link #peerGone}. */
     public SyncDriver(
@@ -100,6 +110,7 @@ public final class SyncDriver {
         this.step = step;
         own = settings.local().signer().publicKey();
         mirror = settings.sync().mirror();
+        requestTimeout = settings.sync().requestTimeout();
         sync =
                 new BlockSync(
                         settings.sync(),
@@ -225,11 +236,42 @@ public final class SyncDriver {
             sync.votesOnlyAbove(0);
         }
         perform(sync.committed(chain.height()));
+        if (reached.head() != chain.height()) {
+            reached = new Mark(chain.height(), step.now());
+        }
+        watchMissingBlocks();
         repeatUnansweredQueries();
         reportProgress();
     }
 
-    /** Whether there is nothing to fetch or to wait for before the next height is decided. */
+    private void watchMissingBlocks() {
+        Optional<Mark> expired =
+                lacking.filter(
+                        since -> !Cooldown.isRunning(since.at(), requestTimeout, step.now()));
+        if (!sync.lacksBlocks()) {
+            lacking = Optional.empty();
+        } else if (lacking.isEmpty() || expired.isPresent()) {
+            lacking = Optional.of(new Mark(chain.height(), step.now()));
+            expired.ifPresent(since -> perform(sync.stillLacksBlocks(since.head())));
+        }
+    }
+
+    /**
+     * Whether the node may begin the next height. A key without a record derives its abstention from the head, so that must be as high
+     * as the heads of a quorum.
+     */
+    public boolean mayDecideNext() {
+        return sync.mayDecideNext()
+                && (!driver.abstention().needsQuorum() || sync.hasQuorumAtHead());
+    }
+
+    /** Whether the next block has been due for seconds, counted from the node's start or its last block if that is later. */
+    public boolean isNextOverdue(Instant now) {
+        Instant since = now.minus(OVERDUE_AFTER);
+        return reached.at().isBefore(since) && chain.nextSlot().isBefore(since);
+    }
+
+    /** Whether there is nothing to fetch, and the initial query of the heights has ended. */
     public boolean isIdle() {
         return !sync.isQueryingHeights() && !sync.isBehind();
     }
@@ -298,7 +340,12 @@ public final class SyncDriver {
 
     /** Records that the peer has proved this height. */
     public void proved(ConnectionId peer, long height) {
-        perform(sync.proved(peer, reported.syncableHeight(peer, height, step.now())));
+        long syncable = reported.syncableHeight(peer, height, step.now());
+        boolean isOwnBranch = reported.branchOf(peer).equals(chain.membership().branch());
+        perform(
+                isOwnBranch
+                        ? sync.proved(peer, syncable)
+                        : sync.provedOnLaterBranch(peer, syncable));
     }
 
     /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */
