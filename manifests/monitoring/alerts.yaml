@@ -105,7 +105,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Payments that never become final are accumulating on a masternode's disk
-            action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments the voter set is frozen.
+            action: Somebody sends conflicting transactions. Close the P2P port to unknown peers, and revoke the tokens of untrusted clients. Above 117,964 locked payments on over a third of the voters, the voter set is frozen. A voter with more than 131,072 counts as faulty when the voters change, so change them only while all others are healthy, and replace that voter by rotating its key.
             runbook: docs/security.md#what-stopping-payments-costs
         - alert: TimeSeatsFrozen
           # Nine tenths of what a lock report holds.
