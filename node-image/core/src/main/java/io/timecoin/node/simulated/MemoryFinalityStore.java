@@ -134,7 +134,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         }
     }
 
-    /** Erases everything except the locks, their payments and the abstention, and sets the certificates of those payments aside. */
+    /** Erases everything except the locks, their payments, the reported ones and the abstention, and sets the certificates aside. */
     public void keepOnlySigningState(long height, Hash head) {
         RepairedStore reached = new RepairedStore(height, head, adopted);
         repaired =
@@ -143,7 +143,6 @@ public final class MemoryFinalityStore implements FinalityStore {
                 .forEach(txid ->
                         certificate(txid).ifPresent(found -> beforeRepair.put(txid, found)));
         clearBlocks();
-        clearReported();
         certificates.clear();
         adoptedBeforeRepair = Math.max(adoptedBeforeRepair, adopted);
         adopted = 0;
@@ -156,7 +155,9 @@ public final class MemoryFinalityStore implements FinalityStore {
         certificates.putAll(other.certificates);
         inBlocks.addAll(other.inBlocks);
         spent.addAll(other.spent);
-        other.reported.values().forEach(this::saveReported);
+        other.reported.values().stream()
+                .filter(payment -> !reported.containsKey(payment.txid()))
+                .forEach(this::saveReported);
     }
 
     public void clearBlocks() {
@@ -177,6 +178,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     public void clearLocks() {
         locks.clear();
         pending.clear();
+        clearReported();
     }
 
     /** Returns the mutable map of certificates. */

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
@@ -84,6 +85,23 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
+    void aVoterThatWasRepairedTwiceKeepsItsCertificatesUntilItHasTheNewerHead() {
+        handOver(List.of());
+        show(payment, 1);
+        repairAtHeightOne();
+        world.disk.keepOnlySigningState(2, Hash.ZERO);
+        world.disk.abstain(Abstention.afterRepair(0, 2));
+        restart();
+        become(Standing.CURRENT);
+
+        commit(FinalityWorld.CHAIN);
+        assertThat(world.disk.certificatesBeforeRepair()).isNotEmpty();
+
+        commit(Hash.ZERO);
+        assertThat(finalPayments()).containsExactly(payment);
+    }
+
+    @Test
     void aRepairedNodeForgetsItsCertificatesOnAnotherBranch() {
         finalOverOwnLock();
         repairAtHeightOne();
@@ -128,10 +146,11 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void aRepairedSoleVoterTakesOverFromItself() {
+    void aRepairedSoleVoterTakesOverFromItselfEvenWithoutItsOldHead() {
         world.beginSet(1);
         world.disk.adopt(1);
         repairAtHeightOne();
+        world.lowest = 2;
         commit(FinalityWorld.CHAIN);
         become(Standing.CURRENT);
 

@@ -303,8 +303,9 @@ class LockConflictsTest extends ScriptedVoters {
                 new Block(header, OneApprover.block(NOW, List.of()).transactions(), List.of()));
     }
 
+    /** The chain lacks the old head, so the takeover is repeated. */
     private void repair() {
-        world.disk.keepOnlySigningState(0, FinalityWorld.CHAIN);
+        world.disk.keepOnlySigningState(0, Hash.ZERO);
         restart();
     }
 

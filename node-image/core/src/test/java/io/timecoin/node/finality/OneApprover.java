@@ -79,6 +79,9 @@ final class OneApprover {
     /** The first voter set since a rewind. */
     long firstSet;
 
+    /** The blocks below this height are missing, as after a snapshot import. */
+    long lowest;
+
     /** The hashes of the blocks, from the genesis to the head. */
     final List<Hash> blocks = new ArrayList<>(List.of(FinalityWorld.CHAIN));
 
@@ -399,7 +402,7 @@ final class OneApprover {
 
         @Override
         public Optional<Hash> blockHash(long height) {
-            return blocks.stream().skip(height).findFirst();
+            return blocks.stream().skip(height).findFirst().filter(_ -> height >= lowest);
         }
 
         @Override

@@ -12,10 +12,12 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
+import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -396,7 +398,9 @@ public abstract class StoreContract<S> {
         assertThat(finality.pending()).containsExactly(lockedPayment(own));
         assertThat(finality.lock(lockedPayment(own).spends().getLast())).isPresent();
         assertThat(finality.certificate(lockedPayment(own).txid())).isEmpty();
-        assertThat(finality.reportedPayments()).isEmpty();
+        assertThat(finality.reportedPayments().map(ReportedPayment::transaction))
+                .containsExactly(lockedPayment(own));
+
         assertThat(finality.adopted()).isZero();
         assertThat(found.record()).isPresent();
         assertThat(found.recovery().completed()).hasSize(1);
@@ -538,6 +542,29 @@ public abstract class StoreContract<S> {
     }
 
     @Test
+    void everyRepairKeepsTheReportedPaymentsThatWaitForAParent() {
+        S source = started();
+        commitEmpty(source, 1);
+        List<Consumer<S>> repairs =
+                List.of(
+                        this::resync,
+                        store -> restore(store, source),
+                        store -> importSnapshot(store, source));
+        Hash parent = writes.payment().txid();
+        ReportedPayment waiting = new ReportedPayment(writes.payment(), StoreWrites.KEY, parent);
+        for (Consumer<S> repair : repairs) {
+            S store = started();
+            write(store, List.of(new Write.SaveReported(waiting)));
+
+            repair.accept(store);
+
+            FinalityStore finality = start(store).finality();
+            assertThat(finality.reportedPayments()).containsExactly(waiting);
+            assertThat(finality.nextReported(parent, Hash.ZERO)).contains(waiting.txid());
+        }
+    }
+
+    @Test
     void aRewindDropsWhatTheRestoreHasSetAside() {
         S store = started();
         writeEverything(store, writes);
@@ -658,6 +685,7 @@ public abstract class StoreContract<S> {
 
     private static boolean isSigningState(Write write) {
         return write instanceof Write.Lock
+                || write instanceof Write.SaveReported
                 || write instanceof Write.SaveRecord
                 || write instanceof Write.Abstain
                 || write instanceof Write.SaveRecovery;

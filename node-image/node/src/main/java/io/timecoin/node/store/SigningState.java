@@ -20,6 +20,7 @@ import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RepairTable;
+import io.timecoin.node.store.table.ReportedPaymentTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * What a key takes from its store into the one that replaces it: its consensus record, recovery state, locks and approved
- * transactions, the certificates of those that are final, and the {@link Abstention} that stands in for the blocks left behind.
+ * transactions, the certificates of those that are final, the reported payments that wait for their check, and the {@link Abstention} that stands in for the blocks left behind.
  */
 public final class SigningState {
     /** The state of a key that has no store. */
@@ -144,11 +145,13 @@ public final class SigningState {
                         entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
             } else {
                 entries.addAll(certificates(database, entries));
+                Optional<List<Entry>> reported = unlessDamaged(() -> reportedPayments(rows));
+                reported.ifPresent(entries::addAll);
                 entries.add(
                         new Entry(
                                 Column.CONSENSUS,
                                 RepairTable.HEAD,
-                                reached(rows, adopted).toBytes()));
+                                reached(rows, adopted, reported.isPresent()).toBytes()));
             }
             if (head.isPresent() && !hasForgotten) {
                 return new SigningState(
@@ -168,7 +171,16 @@ public final class SigningState {
                     || key.equals(LedgerStore.REWIND_WITNESSES);
         }
 
-        private RepairedStore reached(RowReader rows, long adopted) {
+        /** A lock handover counts on these, although they hold no lock yet. */
+        private static List<Entry> reportedPayments(RowReader rows) {
+            // Decoding finds a damaged one, which would make the new store unusable too.
+            new ReportedPaymentTable(rows).all().forEach(_ -> {});
+            return rows.scan(Column.REPORTED, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
+                    .map(row -> new Entry(Column.REPORTED, row.key(), row.value()))
+                    .toList();
+        }
+
+        private RepairedStore reached(RowReader rows, long adopted, boolean hasReported) {
             RepairedStore now =
                     unlessDamaged(() ->
                                     rows.get(
@@ -184,8 +196,10 @@ public final class SigningState {
                             .flatMap(found -> found)
                             .map(earlier -> earlier.followedBy(now))
                             .orElse(now);
-            // It vouches for the locks, which may just have been dropped.
-            return hasForgotten ? new RepairedStore(known.height(), known.head(), 0) : known;
+            // It vouches for the locks and the reported payments, which may just have been dropped.
+            return hasForgotten || !hasReported
+                    ? new RepairedStore(known.height(), known.head(), 0)
+                    : known;
         }
 
         /** Returns the readable certificates of the payments among these rows, in their order. */

@@ -11,6 +11,7 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.codec.StoreCodec;
@@ -100,6 +101,27 @@ class SigningStateTest {
 
         assertThat(approvesFrom()).isEqualTo(HEAD);
         assertKept(true, true);
+    }
+
+    @Test
+    void anUnreadableReportedPaymentCostsTheLockHandoverAndNothingElse() {
+        try (ChainStore store = open()) {
+            store.write(List.of(new Write.Adopted(3)));
+        }
+        damage(writes ->
+                writes.put(
+                        Column.REPORTED,
+                        Bytes.of((byte) 0).concat(LOCKED.txid().bytes()),
+                        GARBAGE));
+
+        repair(false);
+
+        assertKept(true, true);
+        try (ChainStore store = open()) {
+            assertThat(store.ledger().reportedPayments()).isEmpty();
+            assertThat(store.ledger().repaired().map(RepairedStore::adopted)).contains(0L);
+            assertThat(store.ledger().adoptedBeforeRepair()).isEqualTo(3);
+        }
     }
 
     @Test

@@ -15,11 +15,12 @@ import io.timecoin.node.crypto.Hash;
  * @param adopted the latest voter set whose lock handover the kept locks reflect
  */
 public record RepairedStore(long height, Hash head, long adopted) {
-    /** Returns what to keep if the store that has replaced this one is repaired in turn. One that is not back at this head knows less. */
+    /**
+     * Returns what to keep if the store that has replaced this one is repaired in turn. One that is not back at this head, or at this
+     * handover, knows less. The two are never mixed, because only its own head can show that a handover is of the new chain.
+     */
     public RepairedStore followedBy(RepairedStore next) {
-        return next.height < height
-                ? this
-                : new RepairedStore(next.height, next.head, Math.max(adopted, next.adopted));
+        return next.height < height || next.adopted < adopted ? this : next;
     }
 
     /** Returns the stored form. */
