@@ -87,6 +87,22 @@ public final class VirtualNodeConfig {
         peers = settings;
     }
 
+    /** Makes the node content with four peers, like one whose other four are full nodes. */
+    public void connectToFewPeers() {
+        PeerSettings.Candidates usual = peers.candidates();
+        peers =
+                new PeerSettings(
+                        peers.handshakeTimeout(),
+                        peers.directionGrace(),
+                        peers.backoff(),
+                        peers.pings(),
+                        peers.slots(),
+                        new PeerSettings.Candidates(
+                                usual.maxKnown(), usual.wantedPeers() / 2, usual.interval()),
+                        peers.bans(),
+                        peers.encryption());
+    }
+
     /** Returns the maximum backoff plus 25 % jitter, for the side that waits to be dialled. */
     Duration longestDialWait() {
         return peers.backoff().max().multipliedBy(5).dividedBy(4).plus(peers.directionGrace());

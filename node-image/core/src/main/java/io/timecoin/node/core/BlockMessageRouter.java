@@ -56,9 +56,9 @@ record BlockMessageRouter(
         }
     }
 
-    /** A mirror ignores messages for committed heights: it must not reply with a certificate that a rewind dropped. */
+    /** A node that offers no chain ignores messages for committed heights: it must not reply with a certificate that a rewind dropped. */
     private void route(ConnectionId from, ConsensusMessage message, long height) {
-        if ((!sync.isMirror() || height > chain.height()) && rewind.admits(from, message)) {
+        if ((sync.offersChain() || height > chain.height()) && rewind.admits(from, message)) {
             consensus.received(from, message, height);
         }
     }
@@ -120,7 +120,11 @@ record BlockMessageRouter(
                 proved(from, status.height(), status.certificate());
             }
             case GetCertifiedBlocks(long start, long end) ->
-                    answer(from, responder.certifiedBlocks(start, end));
+                    answer(
+                            from,
+                            isDropped()
+                                    ? Optional.of(new ExtensionMessage.CertifiedBlocks(List.of()))
+                                    : responder.certifiedBlocks(start, end));
             case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) ->
                     sync.received(from, blocks);
             case ExtensionMessage.CompactProposal proposal ->
@@ -128,6 +132,11 @@ record BlockMessageRouter(
             case ExtensionMessage.GetBlockProposal(long height, var block) ->
                     answer(from, driver.block(height, block).map(BlockResponse::new));
         }
+    }
+
+    /** Whether this node knows that its blocks are of a dropped branch. An empty answer then makes a peer forget an earlier status. */
+    boolean isDropped() {
+        return sync.conflict().isPresent();
     }
 
     private void proved(

@@ -60,6 +60,7 @@ record MessageRouter(
             case ExtensionMessage extension -> chainMessages.received(from, extension);
             case BlockResponse(Block block) ->
                     driver.received(block.height(), new ConsensusEvent.BlockFetched(block));
+            case BlockMessage _ when chainMessages.isDropped() -> {}
             case BlockMessage question ->
                     answer(from, responder.answer(question, needsShortMessages(from)));
             case MasternodeMessage.HeartbeatBroadcast heartbeat -> {

@@ -29,6 +29,7 @@ final class VoterConnections {
     private final VoterActivity activity;
     private MemberSet applied;
     private long appliedNumber;
+    private int wanted;
 
     VoterConnections(
             PublicKey own,
@@ -49,8 +50,18 @@ final class VoterConnections {
         this.appliedNumber = chain.membership().number();
     }
 
-    /** Applies the voter set if it has changed. A rewind or a recovery can begin one with the same voters. */
+    /** Applies the voter set, and the number of voters that the node must hear from, if they have changed. */
     void recheck(Instant now) {
+        applyMembers(now);
+        int toAsk = sync.votersToAsk();
+        if (toAsk != wanted) {
+            wanted = toAsk;
+            peerEffects.perform(peers.step(new PeerEvent.VotersWanted(wanted), now));
+        }
+    }
+
+    /** A rewind or a recovery can begin a set with the same voters. */
+    private void applyMembers(Instant now) {
         MemberSet members = chain.members();
         if (members.equals(applied) && chain.membership().number() == appliedNumber) {
             return;

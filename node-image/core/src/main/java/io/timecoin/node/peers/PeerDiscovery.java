@@ -30,6 +30,7 @@ final class PeerDiscovery {
     private final Dialer dialer;
     private final Step<PeerEffect> out;
     private SortedSet<NodeId> members = new TreeSet<>();
+    private int wantedVoters = MIN_CONNECTED_VOTERS;
     private boolean isQuick;
     private int asked;
 
@@ -57,6 +58,14 @@ final class PeerDiscovery {
     /** Speeds up the search if newly learned addresses may include a missing voter. */
     void onAddressesLearned() {
         if (!isQuick && lacksMember() && dialer.hasUntried(this::isWanted)) {
+            arm(true);
+        }
+    }
+
+    /** Sets how many voters a standby or full node connects to, if that is more than usual, and searches at once. */
+    void wantVoters(int count) {
+        wantedVoters = Math.max(MIN_CONNECTED_VOTERS, count);
+        if (!isQuick && lacksMember()) {
             arm(true);
         }
     }
@@ -108,7 +117,7 @@ final class PeerDiscovery {
         return connected
                 < (members.contains(own)
                         ? members.size() - 1
-                        : Math.min(MIN_CONNECTED_VOTERS, members.size()));
+                        : Math.min(wantedVoters, members.size()));
     }
 
     /** Requests addresses from peers in round-robin order, because they take time to learn of a new node. */

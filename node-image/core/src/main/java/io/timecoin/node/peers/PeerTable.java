@@ -106,6 +106,7 @@ public final class PeerTable {
                 addresses.advertise(advertised);
                 messages.broadcastAddresses();
             }
+            case PeerEvent.VotersWanted(int count) -> context.discovery().wantVoters(count);
             case PeerEvent.MembersChanged changed -> {
                 context.inbound().setMembers(changed.members());
                 context.dialer().setMembers(changed.members());

@@ -161,24 +161,29 @@ public final class SyncDriver {
         return reported.isLeftBehind();
     }
 
-    /** See {@link SyncSettings#mirror}. */
-    public boolean isMirror() {
-        return mirror;
+    /** Whether peers get this node's blocks and certificates: not from a {@linkplain SyncSettings#mirror mirror}, and not of a dropped branch. */
+    public boolean offersChain() {
+        return !mirror && conflict().isEmpty();
     }
 
-    /** Returns what this node tells peers about its chain. A mirror serves no blocks. */
+    /**
+     * Returns what this node tells peers about its chain. A mirror serves no blocks. A node on a dropped branch says that it has pruned
+     * them all, and proves no height. It still names its branch and height, or it would pass for a voter that is at the genesis.
+     */
     public ExtensionMessage.ChainStatus chainStatus(boolean needsProof) {
         if (mirror) {
             return new ExtensionMessage.ChainStatus(
                     0, chain.chainId(), Optional.empty(), Optional.empty());
         }
+        boolean offers = offersChain();
         return new ExtensionMessage.ChainStatus(
                 chain.height(),
                 chain.head().hash(),
                 chain.block(chain.height())
-                        .filter(block -> needsProof && block.height() > 0)
+                        .filter(block -> offers && needsProof && block.height() > 0)
                         .map(block -> ConsensusWire.toWire(block.certificate())),
-                Optional.of(chain.lowest()).filter(lowest -> lowest > 1),
+                Optional.of(offers ? chain.lowest() : chain.height() + 1)
+                        .filter(lowest -> lowest > 1),
                 Optional.of(chain.membership().branch()).filter(Branch::isRewound),
                 chain.rewindingSince().map(Instant::toEpochMilli));
     }
@@ -186,6 +191,18 @@ public final class SyncDriver {
     /** Returns why this node's chain conflicts with that of its voters, if they have proved that it does. */
     public Optional<String> conflict() {
         return conflicting.reason();
+    }
+
+    /** See {@link ConflictingVoters#votersToAsk}. */
+    public int votersToAsk() {
+        return conflicting.votersToAsk();
+    }
+
+    /** Asks the voters that once named another branch. One that has been repaired since must not add to the liars for good. */
+    public void askWitnesses() {
+        peers.ready().stream()
+                .filter(conflicting::mayRetract)
+                .forEach(peer -> perform(new SyncEffect.RequestStatus(peer)));
     }
 
     public void membersChanged(MemberSet members, Set<NodeId> nodes) {

@@ -104,6 +104,9 @@ public sealed interface PeerEvent {
      */
     record Announced(ConnectionId from, NodeId member, String address) implements PeerEvent {}
 
+    /** Makes a node without a seat connect to this many voters, if that is more than usual. */
+    record VotersWanted(int count) implements PeerEvent {}
+
     /** Replaces the voters for which connection slots are reserved. */
     record MembersChanged(SortedSet<NodeId> members) implements PeerEvent {
         public MembersChanged(Collection<NodeId> members) {
