@@ -1,12 +1,17 @@
 package io.timecoin.simulator.actor;
 
 import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Simulates owners who back up, repair and rewind their stores at any moment. The first node keeps every block, because the manual
@@ -19,6 +24,9 @@ public final class StoreOwners {
         SNAPSHOT_IMPORT
     }
 
+    /** More than clocks may differ by. A rewind that followed sooner could mistake the block of the last one for its own. */
+    private static final Duration BETWEEN_REWINDS = Duration.ofSeconds(61);
+
     private final Simulation simulation;
     private final VirtualNetwork network;
     private final Random random;
@@ -27,6 +35,9 @@ public final class StoreOwners {
 
     /** The backups that a whole network can continue from: of the archive, and newer than the last loss of a voter. */
     private final List<VirtualDisk> rewindable = new ArrayList<>();
+
+    private final Set<VirtualDisk> used = new HashSet<>();
+    private Instant rewoundAt = Instant.MIN;
 
     public StoreOwners(Simulation simulation, VirtualNetwork network, Random random) {
         this.simulation = simulation;
@@ -71,7 +82,7 @@ public final class StoreOwners {
     }
 
     /**
-     * Stops all nodes, and restores one backup on each with {@code --rewind}. Some get a new volume first.
+     * Rewinds all nodes and starts them, or takes a backup if there is none yet.
      *
      * @param fullNodes are resynced instead, as the manual says
      */
@@ -80,16 +91,29 @@ public final class StoreOwners {
             backUp(archive);
             return;
         }
+        rewind(network.nodes(), fullNodes);
+        network.startAll();
+    }
+
+    /** Stops these nodes, and restores one of the archive's backups on each with {@code --rewind}. Some get a new volume first. */
+    public void rewind(List<VirtualNode> reached, List<VirtualNode> fullNodes) {
         VirtualDisk backup = any(rewindable);
-        network.crashAll();
-        network.nodes().stream().filter(_ -> random.nextInt(3) == 0).forEach(simulation::loseDisk);
+        reached.forEach(VirtualNode::crash);
+        if (network.now().isBefore(rewoundAt.plus(BETWEEN_REWINDS))) {
+            network.time().sleep(BETWEEN_REWINDS);
+        }
+        rewoundAt = network.now();
+        if (!used.add(backup)) {
+            simulation.reached(Situation.REPEATED_REWIND);
+        }
+        reached.stream().filter(_ -> random.nextInt(3) == 0).forEach(simulation::loseDisk);
         fullNodes.forEach(simulation::resetBlocks);
         simulation.rewind(
-                network.nodes().stream().filter(node -> !fullNodes.contains(node)).toList(),
-                backup);
-        backups.clear();
-        rewindable.clear();
-        network.startAll();
+                reached.stream().filter(node -> !fullNodes.contains(node)).toList(), backup);
+        // The backups up to this one are of the kept chain.
+        backups.subList(backups.indexOf(backup) + 1, backups.size()).clear();
+        backups.removeIf(older -> older.head().height() > backup.head().height());
+        rewindable.retainAll(backups);
     }
 
     /** A backup from before voters were lost or switched off still serves a repair, but a rewind to it would need them. */

@@ -5,6 +5,8 @@ import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.PeerEvent;
@@ -44,13 +46,33 @@ final class BlockContentChecker implements Checker {
     @Override
     public void beforeEvent(VirtualNode node, NodeEvent event) {
         if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))) {
-            switch (message) {
-                case CompactProposal compact -> note(compact.outline().block(), compact::txids);
-                case BlockProposal proposal ->
-                        note(proposal.block(), () -> txids(proposal.block()));
-                case BlockResponse(Block block) -> note(block, () -> txids(block));
-                case Message _ -> {}
-            }
+            note(message);
+        }
+    }
+
+    /** A leader prevotes the block that it has built, even if only forged bodies with its hash have reached any node so far. */
+    @Override
+    public void made(VirtualNode node, NodeEffect effect) {
+        if (effect instanceof NodeAction.Send(_, Message message)
+                && (node.isByzantine() || isSeen(message))) {
+            note(message);
+        }
+    }
+
+    private boolean isSeen(Message message) {
+        return switch (message) {
+            case CompactProposal compact -> isSeen(compact.outline());
+            case BlockProposal proposal -> seen.containsKey(proposal.block().hash());
+            case Message _ -> false;
+        };
+    }
+
+    private void note(Message message) {
+        switch (message) {
+            case CompactProposal compact -> note(compact.outline().block(), compact::txids);
+            case BlockProposal proposal -> note(proposal.block(), () -> txids(proposal.block()));
+            case BlockResponse(Block block) -> note(block, () -> txids(block));
+            case Message _ -> {}
         }
     }
 

@@ -78,6 +78,10 @@ final class NoticeChecker implements Checker {
         if (!(effect instanceof NodeAction.Notify(FinalityNotice notice))) {
             return;
         }
+        if (!history.isChecked(node) && history.mayMissRewind(node)) {
+            // It was left on the dropped branch, which the history has forgotten.
+            return;
+        }
         Set<Hash> inBlocks = confirmed.computeIfAbsent(node, _ -> new HashSet<>());
         switch (notice) {
             case FinalityNotice.Accepted(Transaction payment) -> {

@@ -52,6 +52,19 @@ public enum Situation {
     SNAPSHOT_IMPORT,
     DISK_SNAPSHOT,
     REWIND,
+    /** A backup serves a second rewind. */
+    REPEATED_REWIND,
+    /** A voter that a rewind has reached starts only after the others have continued. */
+    LATE_REWIND,
+    /** A full node that kept running has noticed a rewind. */
+    FORGOTTEN_NODE,
+    /** The same, although it was connected to a third of the voters at most. */
+    FORGOTTEN_NODE_WITH_FEW_VOTERS,
+    REHEARSAL,
+    /** The honest voters have decided a block again that a faulty one kept to itself. */
+    WITHHELD_BLOCK,
+    /** A voter is repaired while no voter reports its locks. */
+    REPAIR_WITHOUT_REPORTS,
     RECOVERY,
     WITHDRAWN_STATEMENT,
     ENDORSEMENT,

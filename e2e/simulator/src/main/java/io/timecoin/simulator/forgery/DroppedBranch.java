@@ -9,7 +9,6 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
@@ -19,6 +18,7 @@ import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.check.Situation;
 import io.timecoin.simulator.history.DecidedChain;
@@ -36,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -61,7 +60,7 @@ public final class DroppedBranch implements NetworkObserver {
     private final VirtualNetwork network;
     private final Random random;
     private final VirtualNode peer;
-    private final Function<Hash, Transaction> payments;
+    private final Spender payments;
     private final Set<Kind> kinds;
     private final Map<Topic, Set<Message>> current = new LinkedHashMap<>();
     private final Map<Topic, Set<Message>> dropped = new LinkedHashMap<>();
@@ -69,14 +68,14 @@ public final class DroppedBranch implements NetworkObserver {
 
     /**
      * @param peer lends its connections
-     * @param payments returns any payment of the run
+     * @param payments knows the payments of the run; a faulty voter also approves others, which do not exist
      */
     public DroppedBranch(
             Simulation simulation,
             VirtualNetwork network,
             Random random,
             VirtualNode peer,
-            Function<Hash, Transaction> payments) {
+            Spender payments) {
         this.simulation = simulation;
         this.network = network;
         this.random = random;
@@ -132,12 +131,12 @@ public final class DroppedBranch implements NetworkObserver {
             case LockReports report -> keep(Kind.LOCK_REPORTS, report.set(), message);
             case TransactionApprovals approvals ->
                     approvals.txids().stream()
-                            .filter(txid -> !txid.equals(ApprovalProbe.TXID))
+                            .filter(payments.txids()::contains)
                             .forEach(txid -> {
                                 Topic topic =
                                         new Topic(
                                                 Kind.APPROVALS, approvals.set(), Optional.of(txid));
-                                keep(topic, new TransactionBroadcast(payments.apply(txid)));
+                                keep(topic, new TransactionBroadcast(payments.transaction(txid)));
                                 keep(topic, message);
                             });
             case Message _ -> {}
@@ -148,7 +147,7 @@ public final class DroppedBranch implements NetworkObserver {
         Topic topic =
                 new Topic(Kind.CERTIFICATES, certificate.set(), Optional.of(certificate.txid()));
         if (!current.containsKey(topic)) {
-            Transaction payment = payments.apply(certificate.txid());
+            Transaction payment = payments.transaction(certificate.txid());
             keep(
                     topic,
                     new FinalityProofs(

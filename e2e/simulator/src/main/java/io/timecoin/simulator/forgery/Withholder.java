@@ -29,27 +29,27 @@ public final class Withholder {
     }
 
     private final VirtualNode node;
-    private final Excuse excuse;
 
     /** The height whose block it keeps, if any. */
     private OptionalLong kept = OptionalLong.empty();
 
+    private Excuse excuse = Excuse.SILENCE;
     private Predicate<ConnectionId> isShown = _ -> false;
 
-    private Withholder(VirtualNode node, Excuse excuse) {
+    private Withholder(VirtualNode node) {
         this.node = node;
-        this.excuse = excuse;
     }
 
     /** Makes the node faulty. It behaves until {@link #keep} is called. */
-    public static Withholder corrupt(VirtualNode node, Excuse excuse) {
-        Withholder withholder = new Withholder(node, excuse);
+    public static Withholder corrupt(VirtualNode node) {
+        Withholder withholder = new Withholder(node);
         node.corrupt(withholder::tamper);
         return withholder;
     }
 
     /** Keeps the block of this height, and takes no part in later ones. Only the matching connections get its status. */
-    public void keep(long height, Predicate<ConnectionId> shown) {
+    public void keep(long height, Excuse given, Predicate<ConnectionId> shown) {
+        excuse = given;
         kept = OptionalLong.of(height);
         isShown = shown;
     }

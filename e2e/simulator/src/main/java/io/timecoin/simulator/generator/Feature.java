@@ -43,6 +43,12 @@ public enum Feature {
     LIAR(25),
     /** That voter does everything nearly right. */
     FORGER(40),
+    /** That voter gives any field of any message a wrong value. */
+    WRONG_FIELDS(30),
+
+    /** That voter keeps a block to itself while honest ones restart. */
+    WITHHELD_BLOCK(15),
+
     /** Guests join and leave. */
     MEMBERSHIP_CHANGES(60),
     /** Newcomers replace the founders, who are switched off. */
@@ -58,12 +64,25 @@ public enum Feature {
     REWIND(20),
     /** A full node or a voter shows what was signed on the branch that a rewind has dropped. */
     REPLAYS(70),
+    /** A rewind does not reach a full node, and reaches a voter late. */
+    FORGOTTEN_NODE(10),
+
+    /** A node is restored from the backup of a rehearsal. */
+    REHEARSAL(10),
+
+    /** At the end, voters are repaired while all are too full of locks to report them. */
+    FROZEN_SEATS(20),
+
     RECOVERY(30),
     /** Ten minutes, an hour or a day without a payment. */
     QUIET_STRETCHES(25);
 
     /** The features in which one voter is faulty. */
-    private static final Set<Feature> FAULTY_VOTER = Set.of(LIAR, FORGER, LONE_CERTIFICATES);
+    private static final Set<Feature> FAULTY_VOTER =
+            Set.of(LIAR, FORGER, WRONG_FIELDS, WITHHELD_BLOCK, LONE_CERTIFICATES);
+
+    /** From this size, the four voters of a full node are no more than a third. */
+    private static final int MANY_VOTERS = 12;
 
     private final int percent;
 
@@ -77,13 +96,16 @@ public enum Feature {
         Arrays.stream(values())
                 .filter(feature -> random.nextInt(100) < feature.percent)
                 .forEach(features::add);
-        // Three voters tolerate no faulty one, and one that outlives a rewind would keep the
-        // dropped blocks, which the manual rules out.
-        if (voters == Membership.LEAST || (features.contains(REWIND) && random.nextBoolean())) {
+        if (voters == Membership.LEAST) {
+            // They tolerate no faulty voter.
             features.removeAll(FAULTY_VOTER);
         }
-        if (hasFaultyVoter(features)) {
-            features.remove(REWIND);
+        if (voters >= MANY_VOTERS) {
+            // Such runs are slow and rare, and this is what they are for.
+            features.add(FORGOTTEN_NODE);
+        }
+        if (features.contains(FORGOTTEN_NODE)) {
+            features.add(REWIND);
         }
         if (!features.contains(REWIND)) {
             features.remove(REPLAYS);

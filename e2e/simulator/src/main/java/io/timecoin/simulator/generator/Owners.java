@@ -140,6 +140,12 @@ public final class Owners {
         stores.rewind(fullNodes);
     }
 
+    /** Rewinds only these nodes, to a backup that {@link #backUp} has taken, and leaves them stopped. */
+    void rewind(List<VirtualNode> reached, List<VirtualNode> fullNodes) {
+        diskSnapshot = Optional.empty();
+        stores.rewind(reached, fullNodes);
+    }
+
     /** Some voters are lost as they are, in the middle of whatever faults there are. The rest recover, and the lost return as followers. */
     public void recover() {
         if (random.nextBoolean()) {

@@ -109,6 +109,13 @@ public final class VoterProgress {
                         .formatted(waiting.get(), ATTEMPTS));
     }
 
+    /** Requires that nothing keeps an honest voter from approving. */
+    void requireNoObstacles() {
+        network.pollUntilNone(
+                within(ABSTAINED_BLOCKS),
+                () -> honestVoters().flatMap(voter -> obstacleOf(voter).stream()).findFirst());
+    }
+
     private static Optional<String> obstacleOf(VirtualNode voter) {
         if (!voter.isUp()) {
             return Optional.of(voter + " is down");
@@ -132,7 +139,7 @@ public final class VoterProgress {
                                                 .formatted(voter, height)));
     }
 
-    private Stream<VirtualNode> honestVoters() {
+    Stream<VirtualNode> honestVoters() {
         MemberSet voters = network.members();
         return network.nodes().stream()
                 .filter(node -> !node.isByzantine() && voters.contains(node.signer().publicKey()));

@@ -41,7 +41,7 @@ public final class VirtualNetwork {
     private final Hash chainId;
     private final List<Utxo> genesisCoins;
     private final VirtualDisk blankDisk;
-    private final StubSignatures keys = new StubSignatures();
+    private final StubSignatures keys;
     private final List<VirtualNode> nodes = new ArrayList<>();
     private final NetworkObserver observer;
     private int added;
@@ -71,6 +71,7 @@ public final class VirtualNetwork {
             List<Genesis.Allocation> coins) {
         this.random = new Random(seed);
         this.observer = observer;
+        this.keys = new StubSignatures();
         List<Signer> signers =
                 IntStream.range(0, size).mapToObj(i -> keys.signer("masternode " + i)).toList();
         this.genesis = genesis(signers, blockInterval, admission, coins);
@@ -82,6 +83,24 @@ public final class VirtualNetwork {
         this.links = new VirtualLinks(time, conditions, random);
         signers.forEach(this::add);
         LivenessChecker.watch(this);
+    }
+
+    private VirtualNetwork(VirtualNetwork real, long seed) {
+        this.random = new Random(seed);
+        this.observer = (_, _) -> {};
+        this.keys = real.keys;
+        this.genesis = real.genesis;
+        this.chainId = real.chainId;
+        this.genesisCoins = real.genesisCoins;
+        this.blankDisk = real.blankDisk;
+        this.time = new VirtualTime(real.now(), random);
+        this.conditions = new LinkConditions(random);
+        this.links = new VirtualLinks(time, conditions, random);
+    }
+
+    /** Returns a separate network with the same genesis, keys and time. It has no nodes yet, and nothing checks it. */
+    public VirtualNetwork rehearsal(long seed) {
+        return new VirtualNetwork(this, seed);
     }
 
     private static Genesis genesis(
@@ -352,6 +371,12 @@ public final class VirtualNetwork {
             }
         }
         return true;
+    }
+
+    /** Returns the time until the slot above the highest head, or one interval if that is longer. A recovery's blocks do not wait for their slots. */
+    public Duration untilNextSlot() {
+        Duration wait = Duration.between(now(), genesis.slotTime(height() + 1));
+        return wait.compareTo(blockInterval()) > 0 ? wait : blockInterval();
     }
 
     /** The height whose slot opened last. */

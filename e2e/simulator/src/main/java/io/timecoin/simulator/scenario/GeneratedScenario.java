@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.simulator.actor.Churn;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.HonestOwner;
@@ -16,10 +17,13 @@ import io.timecoin.simulator.actor.Turnover;
 import io.timecoin.simulator.actor.Victim;
 import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.forgery.DroppedBranch;
+import io.timecoin.simulator.forgery.FieldForger;
 import io.timecoin.simulator.forgery.Forger;
 import io.timecoin.simulator.forgery.FormerKeys;
+import io.timecoin.simulator.forgery.Withholder;
 import io.timecoin.simulator.generator.Boundaries;
 import io.timecoin.simulator.generator.DoubleSpends;
+import io.timecoin.simulator.generator.Episodes;
 import io.timecoin.simulator.generator.FaultInjector;
 import io.timecoin.simulator.generator.Feature;
 import io.timecoin.simulator.generator.GeneratedSetup;
@@ -35,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -45,6 +50,11 @@ import java.util.SplittableRandom;
  */
 final class GeneratedScenario {
     private static final List<Integer> SIZES = List.of(3, 3, 4, 4, 4, 4, 4, 5, 5, 7, 7, 10);
+
+    /** One run in this many has {@link #MANY_VOTERS}, for which a full node has too few connections to notice a rewind. */
+    private static final int MANY_VOTERS_ODDS = 30;
+
+    private static final int MANY_VOTERS = 13;
     private static final List<Integer> INTERVAL_SECONDS = List.of(2, 2, 5, 20);
 
     /** Intervals at which a quiet stretch is few enough blocks. */
@@ -54,7 +64,12 @@ final class GeneratedScenario {
     private static final List<Integer> EXTRA_COINS = List.of(0, 0, 60, 200);
 
     /** Features that take long, and happen once in a run. */
-    private static final Set<Feature> ONCE = Set.of(Feature.RECOVERY, Feature.QUIET_STRETCHES);
+    private static final Set<Feature> ONCE =
+            Set.of(
+                    Feature.RECOVERY,
+                    Feature.QUIET_STRETCHES,
+                    Feature.FORGOTTEN_NODE,
+                    Feature.REHEARSAL);
 
     /** Sizes of a hostile payer's payments. The largest make a run ten times as long, so only the smallest networks get them. */
     private static final List<Integer> HOSTILE_BYTES =
@@ -68,7 +83,7 @@ final class GeneratedScenario {
     private static final int ACTIONS = 40;
     private static final int LONGEST_PAUSE_MILLIS = 2_500;
 
-    /** After the repair, every node commits a new block within this time plus one interval. */
+    /** After the repair, every node commits a new block within this time of its slot. */
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
 
     /** Up to this many founders are replaced before the faults begin, each within the time. */
@@ -82,7 +97,10 @@ final class GeneratedScenario {
             // Some draws of Random hardly differ between neighbouring seeds.
             Random random =
                     new Random(new SplittableRandom(simulation.random().nextLong()).nextLong());
-            int size = SIZES.get(random.nextInt(SIZES.size()));
+            int size =
+                    random.nextInt(MANY_VOTERS_ODDS) == 0
+                            ? MANY_VOTERS
+                            : SIZES.get(random.nextInt(SIZES.size()));
             return new Draw(random, size, Feature.pick(random, size));
         }
     }
@@ -108,10 +126,15 @@ final class GeneratedScenario {
     private final Mishaps mishaps;
     private final Boundaries boundaries;
     private final TimeLapse time;
+    private final VoterProgress progress;
+    private final Episodes episodes;
     private final List<VirtualNode> fullNodes = new ArrayList<>();
 
     /** Each stops an actor that keeps lying after the other faults have ended. */
     private final List<Runnable> stopLying = new ArrayList<>();
+
+    private Optional<FieldForger> fieldForger = Optional.empty();
+    private Optional<Withholder> withholder = Optional.empty();
 
     private GeneratedScenario(Simulation simulation) {
         this.simulation = simulation;
@@ -143,6 +166,9 @@ final class GeneratedScenario {
         this.owners = new Owners(simulation, network, random, faults, roles);
         this.time = new TimeLapse(simulation, network, random);
         this.mishaps = new Mishaps(network, random, faults, owners, time);
+        this.progress = new VoterProgress(simulation, network, fresh);
+        this.episodes =
+                new Episodes(simulation, network, random, setup, faults, owners, roles, progress);
         this.boundaries =
                 new Boundaries(
                         simulation, network, random, faults, owners, mishaps, roles, features);
@@ -235,6 +261,7 @@ final class GeneratedScenario {
             if (!ONCE.contains(feature) || (random.nextBoolean() && left.remove(feature))) {
                 act(feature, any(network.nodes()));
             }
+            requireNoFalseAlarm();
         }
         network.up().forEach(node -> OverloadScenarios.requireWithinHeapBudget(simulation, node));
         churn.stop();
@@ -260,8 +287,7 @@ final class GeneratedScenario {
                     founders.size() > Membership.LEAST && random.nextBoolean()
                             ? roles.liar()
                             : fullNodes.getFirst();
-            DroppedBranch replays =
-                    new DroppedBranch(simulation, network, random, peer, spender::transaction);
+            DroppedBranch replays = new DroppedBranch(simulation, network, random, peer, spender);
             simulation.observe(replays);
             stopLying.add(replays::stop);
         }
@@ -281,6 +307,14 @@ final class GeneratedScenario {
             simulation.corrupt(network, liar);
             simulation.corruptBlocks(network, liar);
             simulation.corruptApprovals(network, liar, owner.baitFor(liar));
+        }
+        if (has(Feature.WRONG_FIELDS)) {
+            fieldForger =
+                    Optional.of(FieldForger.corrupt(network, liar, new Random(random.nextLong())));
+            stopLying.add(fieldForger.get()::stop);
+        }
+        if (has(Feature.WITHHELD_BLOCK)) {
+            withholder = Optional.of(Withholder.corrupt(liar));
         }
         if (!liar.isByzantine()) {
             // It lies only in the approvals that DoubleSpends sends for it.
@@ -328,6 +362,10 @@ final class GeneratedScenario {
             case GRACEFUL_STOPS -> owners.stopGracefully(node);
             case REPAIRS -> owners.repair(faults.aloneOrWithOthers(node));
             case REWIND -> owners.rewind(fullNodes);
+            case FORGOTTEN_NODE -> episodes.rewindWithoutOneNode(fullNodes);
+            case REHEARSAL -> episodes.restoreRehearsal();
+            case WITHHELD_BLOCK -> withholder.ifPresent(episodes::withholdBlock);
+            case WRONG_FIELDS -> fieldForger.ifPresent(FieldForger::changeLies);
             case RECOVERY -> owners.recover();
             case QUIET_STRETCHES -> keepQuiet();
             case LIAR,
@@ -337,7 +375,17 @@ final class GeneratedScenario {
                     TURNOVER,
                     FULL_NODE,
                     REPLAYS,
+                    FROZEN_SEATS,
                     RULE_SET_3 -> {}
+        }
+    }
+
+    /** Outside an episode every node is on the one chain, whatever a faulty voter says. */
+    private void requireNoFalseAlarm() {
+        for (VirtualNode node : network.up()) {
+            Readiness readiness = node.status().readiness();
+            simulation.require(
+                    !readiness.conflicts(), node + " believes a liar: it " + readiness.reason());
         }
     }
 
@@ -377,10 +425,9 @@ final class GeneratedScenario {
         network.startAll();
         long next = network.height() + 1;
         network.await(
-                RECOVERY_TIMEOUT.plus(network.blockInterval()),
+                RECOVERY_TIMEOUT.plus(network.untilNextSlot()),
                 () -> network.reached(next),
                 "blocks resume");
-        VoterProgress progress = new VoterProgress(simulation, network, fresh);
         if (has(Feature.OVERLOAD)) {
             progress.requireRelief(setup.capacity());
         }
@@ -402,6 +449,10 @@ final class GeneratedScenario {
         PaymentScenarios.settle(simulation, network, spender);
         progress.requireVotesAbove(next - 1);
         payer.requireForgeriesRefused();
+        requireNoFalseAlarm();
+        if (has(Feature.FROZEN_SEATS)) {
+            episodes.repairWithoutReports();
+        }
     }
 
     private boolean has(Feature feature) {

@@ -124,9 +124,10 @@ final class PaymentScenarios {
         checkCertificates(simulation, network, spender);
     }
 
+    /** A full node can hold certificates from before its rewind block. Those of the backup bind as {@code FinalPayments}, and the others are void. */
     static boolean isSettled(VirtualNetwork network) {
         Set<Hash> certified = new TreeSet<>();
-        network.nodes().forEach(other -> certified.addAll(other.disk().certified()));
+        network.nodes().forEach(other -> certified.addAll(other.disk().finalInBackup()));
         return network.nodes().stream()
                 .allMatch(node -> node.disk().transactions().containsAll(certified));
     }

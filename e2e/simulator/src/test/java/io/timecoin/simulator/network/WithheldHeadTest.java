@@ -20,7 +20,7 @@ class WithheldHeadTest {
     private final VirtualNetwork network = simulation.network(4);
     private final VirtualNode faulty = network.node(0);
     private final VirtualNode away = network.node(3);
-    private final Withholder withholder = Withholder.corrupt(faulty, Withholder.Excuse.PRUNED);
+    private final Withholder withholder = Withholder.corrupt(faulty);
 
     @ParameterizedTest(name = "{0} blocks behind")
     @ValueSource(ints = {0, 3})
@@ -67,6 +67,7 @@ class WithheldHeadTest {
         long kept = network.height() + 1;
         withholder.keep(
                 kept,
+                Withholder.Excuse.PRUNED,
                 connection ->
                         network.links().connection(faulty, away).equals(Optional.of(connection)));
         network.await(SOON, () -> faulty.height() == kept, "the faulty voter has the block");

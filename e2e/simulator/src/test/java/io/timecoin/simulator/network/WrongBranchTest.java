@@ -6,7 +6,6 @@ import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
-import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
@@ -37,7 +36,9 @@ class WrongBranchTest {
         VirtualNetwork network = simulation.network(MANY, Duration.ofSeconds(20), List.of());
         List<VirtualNode> voters = network.nodes();
         network.startAll();
+        network.run(SOON);
         VirtualNode full = addFullNodeWithFourVoters(network);
+        assertThat(full.status().peers()).hasSize(4);
         VirtualDisk backup = voters.getFirst().disk().snapshot();
         network.await(SOON, () -> network.reached(backup.head().height() + 1), "another block");
 
@@ -125,11 +126,10 @@ class WrongBranchTest {
     }
 
     private static VirtualNode addFullNodeWithFourVoters(VirtualNetwork network) {
-        List<ConfiguredPeer> four =
-                network.nodes().subList(0, 4).stream().map(VirtualNode::asPeer).toList();
+
         VirtualNode full = network.add(network.keys().signer("full"));
         full.config().connectToFewPeers();
-        full.start(four);
+        full.start(List.of(network.node(0).asPeer()));
         network.run(SOON);
         return full;
     }

@@ -216,14 +216,50 @@ class GeneratedScenarioTest {
                             Feature.REPAIRS),
                     new Planted(
                             new Defect(
-                                    "a repaired voter cannot report its locks",
-                                    "node.finality.handover.OwnReports",
-                                    "coveredSet",
-                                    new Defect.CallReturns("repaired", Optional.empty()),
+                                    "a repair forgets its lock handover",
+                                    "node.finality.store.BufferedStore",
+                                    "repaired",
+                                    new Defect.Returns(Optional.empty()),
                                     Scenario.GENERATED,
                                     "still approves no payment: HANDOVER"),
-                            Feature.TURNOVER,
-                            Feature.REPAIRS),
+                            Feature.FROZEN_SEATS,
+                            Feature.MEMBERSHIP_CHANGES),
+                    new Planted(
+                            new Defect(
+                                    "a voter waits for a withheld block for good",
+                                    "node.sync.BlockSync",
+                                    "mayDecideNext",
+                                    new Defect.CallReturns("hasCaughtUp", false),
+                                    Scenario.GENERATED,
+                                    "decide a withheld block|stays at height"),
+                            Feature.WITHHELD_BLOCK),
+                    new Planted(
+                            new Defect(
+                                    "a full node asks no further voters",
+                                    "node.peers.PeerDiscovery",
+                                    "wantVoters",
+                                    new Defect.DoesNothing(),
+                                    Scenario.GENERATED,
+                                    "a forgotten node notices"),
+                            Feature.FORGOTTEN_NODE),
+                    new Planted(
+                            new Defect(
+                                    "only a later branch conflicts",
+                                    "node.core.sync.ConflictingVoters",
+                                    "check",
+                                    new Defect.CallReturns("isAcrossRewind", false),
+                                    Scenario.GENERATED,
+                                    "a rehearsal's blocks notices"),
+                            Feature.REHEARSAL),
+                    new Planted(
+                            new Defect(
+                                    "one voter's word drops a branch",
+                                    "node.core.sync.ConflictingVoters",
+                                    "includeAnHonestOne",
+                                    new Defect.CallReturns("max", 0),
+                                    Scenario.GENERATED,
+                                    "believes a liar|still approves no payment: REWIND"),
+                            Feature.WRONG_FIELDS),
                     new Planted(
                             new Defect(
                                     "a certificate of any former set counts",

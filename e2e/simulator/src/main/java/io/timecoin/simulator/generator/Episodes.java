@@ -1,0 +1,244 @@
+package io.timecoin.simulator.generator;
+
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.check.Situation;
+import io.timecoin.simulator.forgery.Withholder;
+import io.timecoin.simulator.network.VirtualDisk;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Interrupts a generated run for a fault after which the manual promises something in particular. That takes a network without other faults, so
+ * each episode ends those first. It meets whatever history, voter set and liar the run has by then.
+ */
+public final class Episodes {
+    /** Allows for a sync, the longest rounds, and a clock that was ahead. */
+    private static final Duration SETTLED_WITHIN = Duration.ofMinutes(2);
+
+    /** How long a node with a dropped branch is the only peer of one that syncs. */
+    private static final Duration ONLY_PEER_FOR = Duration.ofSeconds(2);
+
+    private final Simulation simulation;
+    private final VirtualNetwork network;
+    private final Random random;
+    private final GeneratedSetup setup;
+    private final FaultInjector faults;
+    private final Owners owners;
+    private final Roles roles;
+    private final VoterProgress progress;
+
+    public Episodes(
+            Simulation simulation,
+            VirtualNetwork network,
+            Random random,
+            GeneratedSetup setup,
+            FaultInjector faults,
+            Owners owners,
+            Roles roles,
+            VoterProgress progress) {
+        this.simulation = simulation;
+        this.network = network;
+        this.random = random;
+        this.setup = setup;
+        this.faults = faults;
+        this.owners = owners;
+        this.roles = roles;
+        this.progress = progress;
+    }
+
+    /** So many honest voters are down that the faulty one completes the quorum for itself alone. They must continue once they are back. */
+    public void withholdBlock(Withholder withholder) {
+        settle();
+        MemberSet voters = network.members();
+        VirtualNode liar = roles.liar();
+        if (voters.faulty() == 0 || !voters.contains(liar.signer().publicKey())) {
+            return;
+        }
+        List<VirtualNode> honest = shuffled(progress.honestVoters());
+        List<VirtualNode> away = honest.subList(0, voters.size() - voters.quorum());
+        away.forEach(VirtualNode::crash);
+        long kept = network.height() + 1 + random.nextInt(3);
+        withholder.keep(
+                kept,
+                random.nextInt(4) == 0 ? Withholder.Excuse.SILENCE : Withholder.Excuse.PRUNED,
+                connection ->
+                        away.stream()
+                                .anyMatch(node ->
+                                        network.links()
+                                                .connection(liar, node)
+                                                .equals(Optional.of(connection))));
+        // Its other lies, or a change of the voters, can spoil that.
+        boolean isKept =
+                network.runUntil(() -> network.height() >= kept, blocks(3).plusSeconds(5))
+                        && honest.stream().allMatch(node -> node.height() < kept);
+        network.startAll();
+        if (isKept && network.members().equals(voters)) {
+            await(
+                    () -> honest.stream().allMatch(node -> node.height() >= kept),
+                    "the honest voters decide a withheld block");
+            simulation.reached(Situation.WITHHELD_BLOCK);
+        }
+        withholder.stop();
+    }
+
+    /** A full node with few voters keeps running through a rewind. It must notice, and then lead no new node to the dropped branch. */
+    public void rewindWithoutOneNode(List<VirtualNode> fullNodes) {
+        settle();
+        if (network.members().size() < Membership.LEAST) {
+            return;
+        }
+        owners.backUp();
+        List<VirtualNode> reached = network.nodes();
+        VirtualNode forgotten = setup.add("forgotten");
+        forgotten.config().connectToFewPeers();
+        start(forgotten, shuffled(progress.honestVoters()).subList(0, 1));
+        settle();
+        boolean hasFewVoters = 3 * forgotten.status().peers().size() <= network.members().size();
+
+        simulation.exclude(forgotten);
+        owners.rewind(reached, fullNodes);
+        startRewound(reached.stream().filter(node -> !fullNodes.contains(node)).toList());
+        await(
+                () -> forgotten.status().readiness().conflicts(),
+                "a forgotten node notices the rewind");
+        simulation.reached(
+                hasFewVoters ? Situation.FORGOTTEN_NODE_WITH_FEW_VOTERS : Situation.FORGOTTEN_NODE);
+
+        VirtualNode fresh = setup.add("after the rewind");
+        start(fresh, List.of(forgotten));
+        network.run(ONLY_PEER_FOR);
+        network.remove(fresh);
+        network.remove(forgotten);
+        network.startAll();
+    }
+
+    /** Starts the rewound nodes, and one of them late if the honest others are a quorum. */
+    private void startRewound(List<VirtualNode> rewound) {
+        MemberSet voters = roles.archive().disk().membership().set();
+        List<VirtualNode> honest =
+                shuffled(
+                        rewound.stream()
+                                .filter(node ->
+                                        !node.isByzantine()
+                                                && voters.contains(node.signer().publicKey())));
+        List<VirtualNode> late = honest.subList(0, honest.size() > voters.quorum() ? 1 : 0);
+        rewound.stream()
+                .filter(node -> !late.contains(node) && !node.isUp())
+                .forEach(node -> start(node, rewound));
+        await(
+                () ->
+                        honest.stream()
+                                .allMatch(node ->
+                                        late.contains(node) || !node.disk().awaitsRewindBlock()),
+                "the voters decide the rewind block");
+        for (VirtualNode node : late) {
+            if (!node.isUp()) {
+                start(node, rewound);
+                simulation.reached(Situation.LATE_REWIND);
+            }
+        }
+    }
+
+    /** The owners rehearse a rewind with the real keys, and then restore its backup on a real node. That must not be ready. */
+    public void restoreRehearsal() {
+        settle();
+        if (network.members().size() < Membership.LEAST) {
+            return;
+        }
+        VirtualDisk backup = rehearse();
+        await(() -> network.reached(backup.head().height()), "the real chain continues");
+        VirtualNode restored = setup.add("restored from a rehearsal");
+        simulation.exclude(restored);
+        restored.disk().restore(backup);
+        network.start(restored);
+        await(
+                () -> restored.status().readiness().conflicts(),
+                "a node with a rehearsal's blocks notices");
+        network.remove(restored);
+        simulation.reached(Situation.REHEARSAL);
+    }
+
+    private VirtualDisk rehearse() {
+        VirtualNetwork rehearsal = network.rehearsal(random.nextLong());
+        for (VirtualNode real : network.nodes()) {
+            VirtualNode copy = rehearsal.add(real.signer());
+            copy.config().configure(real.config().sync());
+            copy.disk().restore(roles.archive().disk());
+            copy.disk().rewind();
+        }
+        rehearsal.startAll();
+        VirtualDisk disk = rehearsal.node(0).disk();
+        rehearsal.await(
+                SETTLED_WITHIN.plus(blocks(1)),
+                () -> !disk.awaitsRewindBlock(),
+                "the rehearsal has its rewind block");
+        return disk;
+    }
+
+    /**
+     * Resyncs voters in turn while nobody reports on an ended set, which is how voters behave that are full of locks. Real locks would make each
+     * start and each check read 131,073 payments.
+     */
+    public void repairWithoutReports() {
+        progress.requireNoObstacles();
+        long set = roles.archive().disk().membership().number();
+        network.conditions()
+                .drop((_, _, message) ->
+                        message instanceof LockReports report && report.set() < set);
+        for (VirtualNode voter :
+                shuffled(progress.honestVoters().filter(node -> node != roles.archive())).stream()
+                        .limit(2)
+                        .toList()) {
+            voter.crash();
+            simulation.resetBlocks(voter);
+            network.start(voter);
+            progress.requireNoObstacles();
+            simulation.reached(Situation.REPAIR_WITHOUT_REPORTS);
+        }
+        network.conditions().stopDropping();
+    }
+
+    /** Ends the faults, and waits until every node has a new block. */
+    private void settle() {
+        faults.end();
+        network.startAll();
+        long next = network.height() + 1;
+        await(
+                () ->
+                        network.down().isEmpty()
+                                && network.up().stream().noneMatch(VirtualNode::isStopping)
+                                && network.reached(next),
+                "blocks resume");
+    }
+
+    private void await(BooleanSupplier condition, String sentence) {
+        network.poll(
+                SETTLED_WITHIN.plus(network.untilNextSlot()).plus(blocks(2)), condition, sentence);
+    }
+
+    private Duration blocks(int count) {
+        return network.blockInterval().multipliedBy(count);
+    }
+
+    private static void start(VirtualNode node, List<VirtualNode> peers) {
+        node.start(peers.stream().map(VirtualNode::asPeer).toList());
+    }
+
+    private List<VirtualNode> shuffled(Stream<VirtualNode> nodes) {
+        List<VirtualNode> all = nodes.collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(all, random);
+        return all;
+    }
+}
