@@ -136,7 +136,7 @@ public final class MemoryFinalityStore implements FinalityStore {
 
     /** Erases everything except the locks, their payments, the reported ones and the abstention, and sets the certificates aside. */
     public void keepOnlySigningState(long height, Hash head) {
-        RepairedStore reached = new RepairedStore(height, head, adopted);
+        RepairedStore reached = new RepairedStore(height, head, adopted, true);
         repaired =
                 Optional.of(repaired.map(earlier -> earlier.followedBy(reached)).orElse(reached));
         pending.keySet()
@@ -146,6 +146,12 @@ public final class MemoryFinalityStore implements FinalityStore {
         certificates.clear();
         adoptedBeforeRepair = Math.max(adoptedBeforeRepair, adopted);
         adopted = 0;
+    }
+
+    /** After {@link #keepOnlySigningState}, drops what a repair by release 1.5.0 does not keep. */
+    public void dropWhatOlderRepairsDrop() {
+        clearReported();
+        repaired = repaired.map(old -> RepairedStore.fromBytes(old.toBytes(), false));
     }
 
     /** Adds what a backup of another store holds, except its lock handover. An own lock wins over the backup's. */

@@ -91,6 +91,18 @@ class KeptHandoverTest extends ScriptedVoters {
     }
 
     @Test
+    void aRepairByAnOlderReleaseNeedsTheReports() {
+        handOver(List.of(world.paymentAfter(payment)));
+        world.disk.keepOnlySigningState(1, OLD_HEAD);
+        world.disk.dropWhatOlderRepairsDrop();
+        restart();
+
+        commit(OLD_HEAD);
+
+        assertThat(node.hasTakenOver()).isFalse();
+    }
+
+    @Test
     void aLaterSetNeedsItsOwnReports() {
         handOver(List.of());
         repair();

@@ -517,7 +517,7 @@ public abstract class StoreContract<S> {
             List<Transaction> recent = own.approveMany();
             own.lock(own.payment());
             write(store, own.takeBatch());
-            RepairedStore reached = new RepairedStore(OLD, own.model().head().hash(), 3);
+            RepairedStore reached = new RepairedStore(OLD, own.model().head().hash(), 3, true);
 
             repair.accept(store);
             start(store);

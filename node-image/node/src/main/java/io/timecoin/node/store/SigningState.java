@@ -147,11 +147,11 @@ public final class SigningState {
                 entries.addAll(certificates(database, entries));
                 Optional<List<Entry>> reported = unlessDamaged(() -> reportedPayments(rows));
                 reported.ifPresent(entries::addAll);
-                entries.add(
-                        new Entry(
-                                Column.CONSENSUS,
-                                RepairTable.HEAD,
-                                reached(rows, adopted, reported.isPresent()).toBytes()));
+                RepairedStore reached = reached(rows, adopted, reported.isPresent());
+                entries.add(new Entry(Column.CONSENSUS, RepairTable.HEAD, reached.toBytes()));
+                if (reached.isWhole()) {
+                    entries.add(new Entry(Column.META, RepairTable.WHOLE, Bytes.EMPTY));
+                }
             }
             if (head.isPresent() && !hasForgotten) {
                 return new SigningState(
@@ -189,8 +189,9 @@ public final class SigningState {
                                             () -> "the head",
                                             StoreCodec::toHead))
                             .flatMap(found -> found)
-                            .map(head -> new RepairedStore(head.height(), head.hash(), adopted))
-                            .orElseGet(() -> new RepairedStore(0, genesis.hash(), 0));
+                            .map(head ->
+                                    new RepairedStore(head.height(), head.hash(), adopted, true))
+                            .orElseGet(() -> new RepairedStore(0, genesis.hash(), 0, false));
             RepairedStore known =
                     unlessDamaged(new RepairTable(rows)::head)
                             .flatMap(found -> found)
@@ -198,7 +199,7 @@ public final class SigningState {
                             .orElse(now);
             // It vouches for the locks and the reported payments, which may just have been dropped.
             return hasForgotten || !hasReported
-                    ? new RepairedStore(known.height(), known.head(), 0)
+                    ? new RepairedStore(known.height(), known.head(), 0, false)
                     : known;
         }
 

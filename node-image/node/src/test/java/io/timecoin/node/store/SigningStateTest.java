@@ -18,6 +18,7 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.table.RepairTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,9 +106,7 @@ class SigningStateTest {
 
     @Test
     void anUnreadableReportedPaymentCostsTheLockHandoverAndNothingElse() {
-        try (ChainStore store = open()) {
-            store.write(List.of(new Write.Adopted(3)));
-        }
+        adopt(3);
         damage(writes ->
                 writes.put(
                         Column.REPORTED,
@@ -122,6 +121,28 @@ class SigningStateTest {
             assertThat(store.ledger().repaired().map(RepairedStore::adopted)).contains(0L);
             assertThat(store.ledger().adoptedBeforeRepair()).isEqualTo(3);
         }
+    }
+
+    @Test
+    void aHandoverThatAnOlderRepairCarriedAlongIsNotWholeAlsoAfterAnotherRepair() {
+        RepairedStore carried = new RepairedStore(HEAD, chain.genesis().hash(), 3, false);
+        damage(writes -> writes.put(Column.CONSENSUS, RepairTable.HEAD, carried.toBytes()));
+        assertThat(repaired()).isEqualTo(carried);
+
+        repair(false);
+
+        assertThat(repaired()).isEqualTo(carried);
+    }
+
+    @Test
+    void onlyAColumnThatOlderRepairsDropShowsThatAHandoverIsWhole() {
+        adopt(3);
+        repair(false);
+        assertThat(repaired().isWhole()).isTrue();
+
+        damage(writes -> writes.delete(Column.META, RepairTable.WHOLE));
+
+        assertThat(repaired().isWhole()).isFalse();
     }
 
     @Test
@@ -267,6 +288,18 @@ class SigningStateTest {
     private void damage(Consumer<RowWriter> change) {
         try (Database database = Database.open(data().resolve("chain"))) {
             database.write(change);
+        }
+    }
+
+    private void adopt(long set) {
+        try (ChainStore store = open()) {
+            store.write(List.of(new Write.Adopted(set)));
+        }
+    }
+
+    private RepairedStore repaired() {
+        try (ChainStore store = open()) {
+            return store.ledger().repaired().orElseThrow();
         }
     }
 

@@ -13,8 +13,10 @@ import io.timecoin.node.crypto.Hash;
  * @param height of its head; 0 if that was unreadable
  * @param head the hash of the block at that height
  * @param adopted the latest voter set whose lock handover the kept locks reflect
+ * @param isWhole whether every repair since has kept all that this handover left, and has not mixed it with another store's head. Releases
+ *     before 1.6.0 do neither
  */
-public record RepairedStore(long height, Hash head, long adopted) {
+public record RepairedStore(long height, Hash head, long adopted, boolean isWhole) {
     /**
      * Returns what to keep if the store that has replaced this one is repaired in turn. One that is not back at this head, or at this
      * handover, knows less. The two are never mixed, because only its own head can show that a handover is of the new chain.
@@ -23,17 +25,18 @@ public record RepairedStore(long height, Hash head, long adopted) {
         return next.height < height || next.adopted < adopted ? this : next;
     }
 
-    /** Returns the stored form. */
+    /** Returns the stored form, without {@link #isWhole}: older releases copy this row, and would vouch for what they drop. */
     public Bytes toBytes() {
         return new BincodeWriter().u64(height).raw(head.bytes()).u64(adopted).toBytes();
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Reads what {@link #toBytes} wrote, with {@link #isWhole} as given.
      *
      * @throws IllegalArgumentException for anything else
      */
-    public static RepairedStore fromBytes(Bytes image) {
-        return BincodeReader.readAll(image, in -> new RepairedStore(in.u64(), in.hash(), in.u64()));
+    public static RepairedStore fromBytes(Bytes image, boolean isWhole) {
+        return BincodeReader.readAll(
+                image, in -> new RepairedStore(in.u64(), in.hash(), in.u64(), isWhole));
     }
 }
