@@ -153,7 +153,7 @@ record BlockMessageRouter(
             return;
         }
         peers.updateHeight(from, height);
-        sync.proved(from, height);
+        sync.proved(from, height, certificate);
     }
 
     private void answer(ConnectionId to, Optional<? extends Message> answer) {

@@ -355,14 +355,31 @@ public final class SyncDriver {
         return sync.lowestHeightIfPruned();
     }
 
-    /** Records that the peer has proved this height. */
-    public void proved(ConnectionId peer, long height) {
+    /** Records that the peer has proved this height, with a certificate that {@link #faultOfHeight} has accepted. */
+    public void proved(
+            ConnectionId peer, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
         long syncable = reported.syncableHeight(peer, height, step.now());
         boolean isOwnBranch = reported.branchOf(peer).equals(chain.membership().branch());
+        if (isOwnBranch && height == chain.height() + 1) {
+            certificate.ifPresent(this::checkRecordAgainstNext);
+        }
         perform(
                 isOwnBranch
                         ? sync.proved(peer, syncable)
                         : sync.provedOnLaterBranch(peer, syncable));
+    }
+
+    /**
+     * The node may vote on the next height without getting its block, so a stale record must show before that. A rewinding key has signed
+     * the dropped branch, which anybody can replay, and a node that awaits a recovery has not verified the certificate.
+     */
+    private void checkRecordAgainstNext(ConsensusMessage.BlockCommit commit) {
+        if (!chain.isRewinding()
+                && chain.recovery().awaited().isEmpty()
+                && ConsensusWire.parse(commit)
+                        instanceof Verification.Ok<CommitCertificate>(var certificate)) {
+            driver.abstention().checkRecordAgainst(certificate);
+        }
     }
 
     /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */

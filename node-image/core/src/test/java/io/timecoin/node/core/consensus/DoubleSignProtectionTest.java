@@ -181,6 +181,34 @@ class DoubleSignProtectionTest {
     }
 
     @Test
+    void anUnrecordedSignatureAboveTheHeadIsRecent() {
+        for (Optional<ConsensusRecord> record :
+                List.of(
+                        Optional.of(ConsensusRecord.committed(HEAD)),
+                        Optional.<ConsensusRecord>empty())) {
+            DoubleSignProtection guard = start(voter, other, record);
+
+            guard.checkRecordAgainst(certificate(HEAD + 1, ROUND, voter));
+
+            assertThat(guard.needsQuorum()).isTrue();
+            assertThat(guard.allows(HEAD + 1)).isFalse();
+            step.end();
+        }
+    }
+
+    @Test
+    void aRecordedSignatureAboveTheHeadStopsNothing() {
+        ConsensusRecord record =
+                locked(HEAD + 1, Optional.of(new ConsensusRecord.Lock(ROUND, BLOCK)));
+        DoubleSignProtection guard = start(voter, voter, Optional.of(record));
+
+        guard.checkRecordAgainst(certificate(HEAD + 1, ROUND, voter));
+
+        assertThat(guard.needsQuorum()).isFalse();
+        assertThat(guard.allows(HEAD + 1)).isTrue();
+    }
+
+    @Test
     void theSignatureOfARecoveryIsInNoRecord() {
         DoubleSignProtection guard =
                 start(voter, voter, Optional.of(ConsensusRecord.committed(HEAD)));
