@@ -5,9 +5,12 @@ import static io.timecoin.node.core.sync.ReportingVoters.UNSEATED;
 import static io.timecoin.node.core.sync.ReportingVoters.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.recovery.RewindWitnesses;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +77,32 @@ class ConflictingVotersTest {
 
         rehearsed.disconnect(1);
         assertThat(rehearsed.conflicting.reason()).isEmpty();
+    }
+
+    @Test
+    void aVoterThatHasGivenUpTheEarlierBranchDoesNotCount() {
+        ReportingVoters rewound = new ReportingVoters(size, UNSEATED, REWOUND);
+        rewound.hearFirst(enough - 1, at(HEAD, new Branch(1, 2_000)));
+
+        rewound.hear(enough, givenUp());
+
+        assertThat(rewound.conflicting.reason()).isEmpty();
+    }
+
+    @Test
+    void aVoterOfTheEarlierBranchIsAskedUntilItGivesThatUp() {
+        ReportingVoters rewound = new ReportingVoters(size, UNSEATED, REWOUND);
+        rewound.hearFirst(enough, at(HEAD, Branch.ORIGINAL));
+        assertThat(rewound.conflicting.mayRetract(new ConnectionId(1))).isTrue();
+
+        rewound.hear(1, givenUp());
+
+        assertThat(rewound.conflicting.reason()).isEmpty();
+        assertThat(rewound.conflicting.mayRetract(new ConnectionId(1))).isFalse();
+    }
+
+    private static ChainStatus givenUp() {
+        return new ChainStatus(HEAD, Hash.ZERO, Optional.empty(), Optional.of(HEAD + 1));
     }
 
     @Test
