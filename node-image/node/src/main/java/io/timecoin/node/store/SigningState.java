@@ -9,6 +9,8 @@ import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.RepairedStore;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.MembershipCodec;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.codec.LedgerCodec;
@@ -122,10 +124,9 @@ public final class SigningState {
                     .ifPresent(entries::addAll);
             long stored = signingPart(() -> LedgerStore.abstainsThrough(rows)).orElse(0L);
             long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
-            long everAdopted =
-                    Math.max(
-                            adopted,
-                            signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L));
+            long adoptedBefore =
+                    signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L);
+            long everAdopted = Math.max(adopted, adoptedBefore);
             entries.removeIf(
                     entry -> entry.column() == Column.CONSENSUS && isRewritten(entry.key()));
             // It vouches for the locks, which may just have been dropped.
@@ -140,6 +141,11 @@ public final class SigningState {
                     signingPart(() -> ChainStore.consensusRecord(rows)).flatMap(found -> found);
 
             Optional<Long> head = isOfAnotherChain(rows) ? Optional.of(0L) : head(rows);
+            // Without a readable head, the store may have any number of blocks.
+            boolean hasAllLocks =
+                    !hasForgotten
+                            && !Abstention.mayHaveLostLocks(
+                                    stored, adoptedBefore, head.orElse(Long.MAX_VALUE), set(rows));
             if (isOfAnotherChain(rows)) {
                 entries.removeIf(entry ->
                         entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
@@ -147,13 +153,13 @@ public final class SigningState {
                 entries.addAll(certificates(database, entries));
                 Optional<List<Entry>> reported = unlessDamaged(() -> reportedPayments(rows));
                 reported.ifPresent(entries::addAll);
-                RepairedStore reached = reached(rows, adopted, reported.isPresent());
+                RepairedStore reached = reached(rows, adopted, hasAllLocks && reported.isPresent());
                 entries.add(new Entry(Column.CONSENSUS, RepairTable.HEAD, reached.toBytes()));
                 if (reached.isWhole()) {
                     entries.add(new Entry(Column.META, RepairTable.WHOLE, Bytes.EMPTY));
                 }
             }
-            if (head.isPresent() && !hasForgotten) {
+            if (head.isPresent() && hasAllLocks) {
                 return new SigningState(
                         entries, Abstention.afterRepair(stored, head.get()), adopted);
             }
@@ -180,7 +186,7 @@ public final class SigningState {
                     .toList();
         }
 
-        private RepairedStore reached(RowReader rows, long adopted, boolean hasReported) {
+        private RepairedStore reached(RowReader rows, long adopted, boolean isAllKept) {
             RepairedStore now =
                     unlessDamaged(() ->
                                     rows.get(
@@ -198,9 +204,7 @@ public final class SigningState {
                             .map(earlier -> earlier.followedBy(now))
                             .orElse(now);
             // It vouches for the locks and the reported payments, which may just have been dropped.
-            return hasForgotten || !hasReported
-                    ? new RepairedStore(known.height(), known.head(), 0, false)
-                    : known;
+            return isAllKept ? known : new RepairedStore(known.height(), known.head(), 0, false);
         }
 
         /** Returns the readable certificates of the payments among these rows, in their order. */
@@ -288,6 +292,19 @@ public final class SigningState {
                                     .map(ChainState::height)
                                     .or(() -> hasBlocks(rows) ? Optional.empty() : Optional.of(0L)))
                     .flatMap(found -> found);
+        }
+
+        /** Returns the number of the voter set after the head; 0 if that is damaged. */
+        private static long set(RowReader rows) {
+            return unlessDamaged(() ->
+                            rows.get(
+                                    Column.META,
+                                    MetaKeys.MEMBERSHIP,
+                                    () -> "the masternodes",
+                                    MembershipCodec::read))
+                    .flatMap(found -> found)
+                    .map(Membership::number)
+                    .orElse(0L);
         }
 
         private static boolean hasBlocks(RowReader rows) {

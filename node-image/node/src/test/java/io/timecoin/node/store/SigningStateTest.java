@@ -43,6 +43,7 @@ class SigningStateTest {
     private static final long HEAD = 7;
     private static final long BLOCKS_AFTER_LOSS = 18;
     private static final ConsensusRecord RECORD = TestChain.record(3);
+    private static final long SET_OF_A_REWIND = 1_800_000_000_000L;
     private static final Bytes GARBAGE = Bytes.utf8("bad");
 
     enum Repair {
@@ -143,6 +144,24 @@ class SigningStateTest {
         damage(writes -> writes.delete(Column.META, RepairTable.WHOLE));
 
         assertThat(repaired().isWhole()).isFalse();
+    }
+
+    @Test
+    void aStoreThatWasRepairedToBelowItsRewindMayHaveLostLocks() {
+        RepairedStore rewound = new RepairedStore(2 * HEAD, Hash.ZERO, SET_OF_A_REWIND, true);
+        damage(writes -> {
+            writes.put(
+                    Column.CONSENSUS,
+                    LedgerStore.ADOPTED_BEFORE_REPAIR,
+                    StoreCodec.key(SET_OF_A_REWIND));
+            writes.put(Column.CONSENSUS, RepairTable.HEAD, rewound.toBytes());
+            writes.put(Column.META, RepairTable.WHOLE, Bytes.EMPTY);
+        });
+
+        assertAbstainsPastTheCurrentSlot(false);
+
+        assertKept(true, true);
+        assertThat(repaired().adopted()).isZero();
     }
 
     @Test

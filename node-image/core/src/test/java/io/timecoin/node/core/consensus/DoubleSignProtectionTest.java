@@ -154,6 +154,16 @@ class DoubleSignProtectionTest {
     }
 
     @Test
+    void locksMayBeLostOnlyIfOrdinaryBlocksCannotLeadToTheSetBeforeTheRepair() {
+        long stored = Abstention.afterRepair(0, HEAD + 5);
+
+        assertThat(Abstention.mayHaveLostLocks(stored, 7, HEAD, 2)).isFalse();
+        assertThat(Abstention.mayHaveLostLocks(stored, 8, HEAD, 2)).isTrue();
+        assertThat(Abstention.mayHaveLostLocks(stored, 2, HEAD + 9, 2)).isFalse();
+        assertThat(Abstention.mayHaveLostLocks(stored, 1_000, 0, 0)).as("no block").isFalse();
+    }
+
+    @Test
     void aRecordThatLacksAPrecommitOfACertificateIsStale() {
         List<ConsensusRecord> stale =
                 List.of(
