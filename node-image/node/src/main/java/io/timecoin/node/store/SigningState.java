@@ -40,6 +40,12 @@ public final class SigningState {
     /** The state of a key that has no store. */
     static final SigningState NONE = new SigningState(List.of(), 0, 0);
 
+    /** A repair holds the reported payments in memory. Beyond this it drops them all, and the voter repeats its lock handover. */
+    static final int MAX_REPORTED_BYTES = 16_000_000;
+
+    /** About what the two rows of a reported payment take in memory, besides the transaction. */
+    private static final int BYTES_PER_REPORTED = 400;
+
     private final List<Entry> entries;
     private final long abstainsThrough;
 
@@ -151,7 +157,8 @@ public final class SigningState {
                         entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
             } else {
                 entries.addAll(certificates(database, entries));
-                Optional<List<Entry>> reported = unlessDamaged(() -> reportedPayments(rows));
+                Optional<List<Entry>> reported =
+                        unlessDamaged(() -> reportedPayments(rows)).flatMap(found -> found);
                 reported.ifPresent(entries::addAll);
                 RepairedStore reached = reached(rows, adopted, hasAllLocks && reported.isPresent());
                 entries.add(new Entry(Column.CONSENSUS, RepairTable.HEAD, reached.toBytes()));
@@ -177,13 +184,22 @@ public final class SigningState {
                     || key.equals(LedgerStore.REWIND_WITNESSES);
         }
 
-        /** A lock handover counts on these, although they hold no lock yet. */
-        private static List<Entry> reportedPayments(RowReader rows) {
-            // Decoding finds a damaged one, which would make the new store unusable too.
-            new ReportedPaymentTable(rows).all().forEach(_ -> {});
-            return rows.scan(Column.REPORTED, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
-                    .map(row -> new Entry(Column.REPORTED, row.key(), row.value()))
-                    .toList();
+        /** A lock handover counts on these, although they hold no lock yet. Returns empty if they are too many. */
+        private static Optional<List<Entry>> reportedPayments(RowReader rows) {
+            // Decoding also finds a damaged one, which would make the new store unusable too.
+            long bytes =
+                    new ReportedPaymentTable(rows)
+                            .all()
+                            .map(payment -> Bincode.encode(payment.transaction()))
+                            .mapToLong(encoded -> encoded.length() + BYTES_PER_REPORTED)
+                            .sum();
+            if (bytes > MAX_REPORTED_BYTES) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    rows.scan(Column.REPORTED, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
+                            .map(row -> new Entry(Column.REPORTED, row.key(), row.value()))
+                            .toList());
         }
 
         private RepairedStore reached(RowReader rows, long adopted, boolean isAllKept) {

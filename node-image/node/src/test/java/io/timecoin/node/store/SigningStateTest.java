@@ -11,7 +11,9 @@ import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.RepairedStore;
+import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.codec.StoreCodec;
@@ -19,6 +21,7 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.RepairTable;
+import io.timecoin.node.store.table.ReportedPaymentTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +125,25 @@ class SigningStateTest {
             assertThat(store.ledger().repaired().map(RepairedStore::adopted)).contains(0L);
             assertThat(store.ledger().adoptedBeforeRepair()).isEqualTo(3);
         }
+    }
+
+    @Test
+    void moreReportedPaymentsThanARepairHoldsCostTheLockHandover() {
+        adopt(3);
+        Bytes script = Bytes.of(new byte[SigningState.MAX_REPORTED_BYTES / 100]);
+        PublicKey reporter = chain.genesis().memberSet().keys().first();
+        damage(writes -> {
+            for (int coin = 0; coin < 100; coin++) {
+                TxInput input = new TxInput(new OutPoint(Hash.ZERO, coin), script, 0);
+                Transaction large = new Transaction(1, List.of(input), List.of(), 0, 0);
+                ReportedPaymentTable.put(writes, new ReportedPayment(large, reporter, Hash.ZERO));
+            }
+        });
+
+        repair(false);
+
+        assertKept(true, true);
+        assertThat(repaired().adopted()).isZero();
     }
 
     @Test
