@@ -10,10 +10,14 @@ import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -52,6 +56,13 @@ public final class BlockSync {
     private final MembershipBackfill changes;
     private final SyncPeers peers = new SyncPeers();
     private final BlockFetcher fetcher;
+
+    /** The heights that peers have {@linkplain #shown shown}, and not proved since. */
+    private final Map<ConnectionId, Long> unproved = new TreeMap<>();
+
+    /** The peers that have been asked to prove such a height, and have not shown it again. */
+    private final Set<ConnectionId> challenged = new TreeSet<>();
+
     private long head;
     private long votesAbove;
     private long polls;
@@ -123,6 +134,8 @@ public final class BlockSync {
     public List<SyncEffect> peerGone(ConnectionId peer) {
         List<SyncEffect> effects = new ArrayList<>();
         changes.peerGone(peer);
+        unproved.remove(peer);
+        challenged.remove(peer);
         if (peers.remove(peer)) {
             advance(effects);
         }
@@ -136,7 +149,17 @@ public final class BlockSync {
 
     /** Records that the peer sent a valid certificate for this height, or reported height 0. */
     public List<SyncEffect> proved(ConnectionId peer, long height) {
+        if (unproved.getOrDefault(peer, 0L) <= height) {
+            unproved.remove(peer);
+        }
         return updatePeerChain(peer, chain -> chain.proved(height));
+    }
+
+    /** Records a height whose certificate a node that awaits a recovery cannot check. After the recovery, the peer must prove it. */
+    public List<SyncEffect> shown(ConnectionId peer, long height) {
+        unproved.merge(peer, height, Math::max);
+        challenged.remove(peer);
+        return updatePeerChain(peer, chain -> chain.provedOnLaterBranch(height));
     }
 
     /**
@@ -225,7 +248,8 @@ public final class BlockSync {
      * would tell it that they have got further. It also stops waiting for a single block: see {@link #mayDecideNext}.
      *
      * <p>Once a quorum of its voters is no further than it, a voter forgets the certificates of other voter sets and branches. Unlike
-     * those of its own set, they do not show that any honest node has the blocks.
+     * those of its own set, they do not show that any honest node has the blocks. Any node asks for the proof of a height that was only
+     * {@linkplain #shown shown}, and forgets the height if a timeout later it has none.
      *
      * @param headBefore the head when the timeout began
      */
@@ -234,16 +258,33 @@ public final class BlockSync {
                 followsVoters() && hasQuorumAtHead()
                         ? peers.ids(peer -> peer.chain().isUnverifiedAbove(head))
                         : List.of();
-        doubted.forEach(id -> peers.update(id, peer -> peer.with(peer.chain().onlyVerified())));
-        List<ConnectionId> asked = doubted;
+        doubted.forEach(this::keepOnlyVerified);
+        Set<ConnectionId> asked = new LinkedHashSet<>(doubted);
+        asked.addAll(challengeUnproved());
         if (head == headBefore) {
             stalledAt = head;
-            asked = peers.ids(peer -> !peer.chain().answered() || !peer.chain().has(head + 1));
+            asked.addAll(
+                    peers.ids(peer -> !peer.chain().answered() || !peer.chain().has(head + 1)));
         }
         List<SyncEffect> effects = new ArrayList<>();
         asked.forEach(peer -> effects.add(new RequestStatus(peer)));
         advance(effects);
         return effects;
+    }
+
+    /** Forgets the heights whose proof was asked for in vain, and returns the peers to ask. */
+    private List<ConnectionId> challengeUnproved() {
+        unproved.values().removeIf(height -> height <= head);
+        List<ConnectionId> asked = List.copyOf(unproved.keySet());
+        asked.stream().filter(challenged::contains).forEach(this::keepOnlyVerified);
+        unproved.keySet().removeAll(challenged);
+        challenged.clear();
+        challenged.addAll(unproved.keySet());
+        return asked;
+    }
+
+    private void keepOnlyVerified(ConnectionId id) {
+        peers.update(id, peer -> peer.with(peer.chain().onlyVerified()));
     }
 
     /**

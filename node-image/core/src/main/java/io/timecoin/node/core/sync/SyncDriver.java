@@ -359,6 +359,10 @@ public final class SyncDriver {
     public void proved(
             ConnectionId peer, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
         long syncable = reported.syncableHeight(peer, height, step.now());
+        if (chain.recovery().awaited().isPresent() && height > chain.height()) {
+            perform(sync.shown(peer, syncable));
+            return;
+        }
         boolean isOwnBranch = reported.branchOf(peer).equals(chain.membership().branch());
         if (isOwnBranch && height == chain.height() + 1) {
             certificate.ifPresent(this::checkRecordAgainstNext);
@@ -371,11 +375,10 @@ public final class SyncDriver {
 
     /**
      * The node may vote on the next height without getting its block, so a stale record must show before that. A rewinding key has signed
-     * the dropped branch, which anybody can replay, and a node that awaits a recovery has not verified the certificate.
+     * the dropped branch, which anybody can replay.
      */
     private void checkRecordAgainstNext(ConsensusMessage.BlockCommit commit) {
         if (!chain.isRewinding()
-                && chain.recovery().awaited().isEmpty()
                 && ConsensusWire.parse(commit)
                         instanceof Verification.Ok<CommitCertificate>(var certificate)) {
             driver.abstention().checkRecordAgainst(certificate);
