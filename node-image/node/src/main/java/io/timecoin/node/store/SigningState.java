@@ -132,7 +132,10 @@ public final class SigningState {
             long adopted = unlessDamaged(() -> LedgerStore.adopted(rows)).orElse(0L);
             long adoptedBefore =
                     signingPart(() -> LedgerStore.adoptedBeforeRepair(rows)).orElse(0L);
-            long everAdopted = Math.max(adopted, adoptedBefore);
+            Optional<Membership> membership = membership(rows);
+            // The first set of a branch needs no handover, so none is stored.
+            long firstSet = membership.map(found -> found.branch().firstSet()).orElse(0L);
+            long everAdopted = Math.max(Math.max(adopted, firstSet), adoptedBefore);
             entries.removeIf(
                     entry -> entry.column() == Column.CONSENSUS && isRewritten(entry.key()));
             // It vouches for the locks, which may just have been dropped.
@@ -151,7 +154,10 @@ public final class SigningState {
             boolean hasAllLocks =
                     !hasForgotten
                             && !Abstention.mayHaveLostLocks(
-                                    stored, adoptedBefore, head.orElse(Long.MAX_VALUE), set(rows));
+                                    stored,
+                                    adoptedBefore,
+                                    head.orElse(Long.MAX_VALUE),
+                                    membership.map(Membership::number).orElse(0L));
             if (isOfAnotherChain(rows)) {
                 entries.removeIf(entry ->
                         entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
@@ -310,17 +316,15 @@ public final class SigningState {
                     .flatMap(found -> found);
         }
 
-        /** Returns the number of the voter set after the head; 0 if that is damaged. */
-        private static long set(RowReader rows) {
+        /** Returns the membership after the head; empty if it is damaged, or that of the genesis. */
+        private static Optional<Membership> membership(RowReader rows) {
             return unlessDamaged(() ->
                             rows.get(
                                     Column.META,
                                     MetaKeys.MEMBERSHIP,
                                     () -> "the masternodes",
                                     MembershipCodec::read))
-                    .flatMap(found -> found)
-                    .map(Membership::number)
-                    .orElse(0L);
+                    .flatMap(found -> found);
         }
 
         private static boolean hasBlocks(RowReader rows) {

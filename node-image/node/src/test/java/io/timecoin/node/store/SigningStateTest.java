@@ -14,6 +14,10 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.masternode.Branch;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.MembershipCodec;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.codec.StoreCodec;
@@ -29,6 +33,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,6 +172,31 @@ class SigningStateTest {
         damage(writes -> writes.delete(Column.META, RepairTable.WHOLE));
 
         assertThat(repaired().isWhole()).isFalse();
+    }
+
+    @Test
+    void theFirstSetOfABranchCountsAsAdoptedAlthoughItHadNoHandover() {
+        MemberSet voters = chain.genesis().memberSet();
+        Membership rewound =
+                new Membership(
+                        SET_OF_A_REWIND,
+                        voters,
+                        List.of(),
+                        List.of(),
+                        new TreeMap<>(),
+                        voters,
+                        new TreeSet<>(),
+                        new TreeSet<>(),
+                        new Branch(HEAD, SET_OF_A_REWIND));
+        damage(writes ->
+                writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(rewound)));
+
+        repair(false);
+
+        assertThat(approvesFrom()).isEqualTo(HEAD);
+        try (ChainStore store = open()) {
+            assertThat(store.ledger().adoptedBeforeRepair()).isEqualTo(SET_OF_A_REWIND);
+        }
     }
 
     @Test
