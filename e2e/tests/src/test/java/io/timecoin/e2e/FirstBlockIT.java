@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With a long block interval, an upgrade waits for one block in its first wave, and for none in the others. */
 class FirstBlockIT {
-    /** The shortest interval at which waves pass on heartbeats. */
-    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(61);
+    /** Waves pass on heartbeats, and have 40 s before the last minute of a slot, in which a restarted voter lets no other one stop. */
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(100);
 
     private static final String VERSION = "1.6.1";
     private static final String IMAGE = "time-node:" + VERSION;
