@@ -272,7 +272,7 @@ public final class BlockSync {
         return effects;
     }
 
-    /** Forgets the heights whose proof was asked for in vain, and returns the peers to ask. */
+    /** Forgets the heights whose requested proof has not come, and returns the peers to ask. */
     private List<ConnectionId> challengeUnproved() {
         unproved.values().removeIf(height -> height <= head);
         List<ConnectionId> asked = List.copyOf(unproved.keySet());

@@ -31,33 +31,28 @@ final class Proofs {
             return PartialDecision.of(context);
         }
         Network network = context.network();
-        List<String> joiners = names(JoinerRevisions.onChange(context).stream());
+        List<String> joiners = names(JoinerRevisions.onChange(context));
+        Optional<String> stable = context.stable().map(Revision::id);
         List<String> liveOnStable =
                 names(
-                        network
-                                .masternodes(one ->
-                                        network.isUp(one)
-                                                && context.stable()
-                                                        .map(Revision::id)
-                                                        .filter(one::hasTemplateOf)
-                                                        .isPresent())
-                                .stream());
+                        network.masternodes(one ->
+                                network.isUp(one)
+                                        && stable.filter(one::hasTemplateOf).isPresent()));
+        List<Masternode> excused = UnprovenVoters.of(context).excused();
         List<String> up =
-                names(UnprovenVoters.of(context).excused().stream().filter(network::isUp));
-        List<String> seated =
-                names(network.masternodes(one -> isJustSeated(context, one)).stream());
+                names(network.masternodes(one -> excused.contains(one) && network.isUp(one)));
+        List<Masternode> newVoters = network.masternodes(one -> isJustSeated(context, one));
+        List<String> seated = names(newVoters);
         // The gates ask more of a voter than of the standby that it was.
         List<String> seatedOnChange =
-                names(
-                        network.masternodes(Scopes.current(context)::runsChange).stream()
-                                .filter(one -> seated.contains(one.name())));
+                names(newVoters.stream().filter(Scopes.current(context)::runsChange).toList());
         return PartialDecision.of(
                         context,
                         state ->
                                 state.addUnproven(joiners)
                                         .addUnproven(seatedOnChange)
                                         .noteSeated(seated)
-                                        .noteLiveOnStable(liveOnStable)
+                                        .noteSoundOnStable(liveOnStable)
                                         .lose(List.of(), up))
                 .then(next ->
                         afterReturn(next, Stream.concat(up.stream(), seated.stream()).toList()));
@@ -100,25 +95,20 @@ final class Proofs {
             return PartialDecision.of(context);
         }
         Network network = context.network();
-        List<String> up =
-                names(
-                        network
-                                .masternodes(one -> names.contains(one.name()) && network.isUp(one))
-                                .stream());
+        List<Masternode> assigned = network.masternodes(one -> names.contains(one.name()));
+        List<String> up = names(assigned.stream().filter(network::isUp).toList());
         // The change does not cure one that needs only its host, so a rollback must gate it.
         List<String> away =
                 names(
-                        network
-                                .masternodes(one ->
-                                        names.contains(one.name())
-                                                && Outages.isAwayOnStable(context, one))
-                                .stream());
+                        assigned.stream()
+                                .filter(one -> Outages.isAwayOnStable(context, one))
+                                .toList());
         boolean areKnown = context.proof().unproven().containsAll(names);
         return PartialDecision.of(
                 context,
                 state ->
                         (areKnown ? state : state.addUnproven(names).restartGates())
-                                .noteLiveOnStable(away)
+                                .noteSoundOnStable(away)
                                 .lose(List.of(), up));
     }
 
@@ -158,7 +148,7 @@ final class Proofs {
         PartialDecision passed =
                 GateChecks.sample(context, gates)
                         .then(next -> record(next, gates))
-                        .then(next -> GateChecks.announcePass(next, names(members.stream())))
+                        .then(next -> GateChecks.announcePass(next, names(members)))
                         .then(next -> PartialDecision.of(next, RolloutState::restartGates));
         return passed.then(next ->
                 next.current().upgrading().isEmpty()
@@ -166,7 +156,7 @@ final class Proofs {
                         : PartialDecision.of(next));
     }
 
-    private static List<String> names(Stream<Masternode> masternodes) {
-        return masternodes.map(Masternode::name).toList();
+    private static List<String> names(List<Masternode> masternodes) {
+        return masternodes.stream().map(Masternode::name).toList();
     }
 }
