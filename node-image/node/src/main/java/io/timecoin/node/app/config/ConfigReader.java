@@ -110,7 +110,7 @@ public final class ConfigReader {
                         value(Setting.NEW_RULES_AFTER, Durations::parse),
                         given(Setting.P2P_LISTEN, ListenAddress::parse)
                                 .orElse(new ListenAddress("0.0.0.0", network.p2pPort())),
-                        given(Setting.P2P_ADVERTISE, Addresses::parse),
+                        given(Setting.P2P_ADVERTISE, AddressSettings::parse),
                         value(Setting.P2P_ENCRYPTION, text -> constant(Encryption.values(), text)),
                         rpc.apply(network),
                         peers,

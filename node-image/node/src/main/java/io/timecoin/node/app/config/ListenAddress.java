@@ -19,10 +19,10 @@ public record ListenAddress(String host, int port) {
      */
     public static ListenAddress parse(String text) {
         if (text.endsWith(":0")) {
-            PeerAddress address = Addresses.parse(text.substring(0, text.length() - 1) + "1");
+            PeerAddress address = AddressSettings.parse(text.substring(0, text.length() - 1) + "1");
             return new ListenAddress(address.host(), 0);
         }
-        PeerAddress address = Addresses.parse(text);
+        PeerAddress address = AddressSettings.parse(text);
         return new ListenAddress(address.host(), address.port());
     }
 

@@ -69,7 +69,8 @@ public final class PeerEntries {
                 node.hasNonNull("id")
                         ? problems.parse(place + ".id", node.get("id").asText(), PeerEntries::id)
                         : Optional.empty();
-        return problems.parse(place + ".address", node.get("address").asText(), Addresses::parse)
+        return problems.parse(
+                        place + ".address", node.get("address").asText(), AddressSettings::parse)
                 .map(address -> new ConfiguredPeer(id, address, node.path("name").asText()));
     }
 

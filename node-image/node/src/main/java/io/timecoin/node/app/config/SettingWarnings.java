@@ -72,7 +72,8 @@ final class SettingWarnings {
                     when(
                             PART_OF_MILLISECOND.matcher(text).find(),
                             "is rounded down to whole milliseconds");
-            case P2P_LISTEN, P2P_ADVERTISE, RPC_LISTEN -> Addresses.mistake(Addresses.parse(text));
+            case P2P_LISTEN, P2P_ADVERTISE, RPC_LISTEN ->
+                    AddressSettings.mistake(AddressSettings.parse(text));
             case RPC_ORIGINS ->
                     when(
                             ConfigReader.commaSeparated(text).stream()

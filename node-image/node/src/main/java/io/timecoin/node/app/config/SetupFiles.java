@@ -55,7 +55,7 @@ public record SetupFiles(
         List<String> found = new ArrayList<>();
         for (int i = 0; i < peers.size(); i++) {
             String place = "peers[" + i + "].address: ";
-            Addresses.mistake(peers.get(i).address())
+            AddressSettings.mistake(peers.get(i).address())
                     .ifPresent(mistake -> found.add(place + mistake));
         }
         String unusable =

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the {@code host:port} of a setting, and names the mistakes that people paste. */
-final class Addresses {
+final class AddressSettings {
     private static final Pattern HOST = Pattern.compile("[\\w.:%-]+");
 
-    private Addresses() {}
+    private AddressSettings() {}
 
     /** Like {@link PeerAddress#parse}. */
     static PeerAddress parse(String text) {
