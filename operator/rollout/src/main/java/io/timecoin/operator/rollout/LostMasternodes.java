@@ -46,13 +46,20 @@ final class LostMasternodes {
         PartialDecision step =
                 PartialDecision.of(context, state -> state.lose(gone, back).stopDeferring(broken))
                         .then(next -> Proofs.afterReturn(next, back));
-        return gone.isEmpty()
+        // One that was away, and that a superseded wave has restarted since, has been reported
+        // before.
+        List<String> known =
+                names(
+                        awayFromStart(context)
+                                .filter(one -> context.proof().unproven().contains(one.name())));
+        List<String> news = gone.stream().filter(name -> !known.contains(name)).toList();
+        return news.isEmpty()
                 ? step
                 : step.emit(
                         EventReason.MASTERNODE_LOST,
                         "the Pod or host of %s is gone, which the change cannot have caused; %s"
                                 .formatted(
-                                        MessageText.abbreviate(gone),
+                                        MessageText.abbreviate(news),
                                         QuorumBudget.describe(context.network())));
     }
 
