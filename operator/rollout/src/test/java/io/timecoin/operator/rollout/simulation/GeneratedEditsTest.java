@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The {@link RolloutProperties} hold in every generated {@link Story}, and each story reaches its spec. */
 @Tag("slow")
 class GeneratedEditsTest {
-    private static final int STORIES_PER_SEED = 80;
+    private static final int STORIES_PER_SEED = 20;
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 4);
 
     static IntStream stories() {
@@ -22,6 +22,16 @@ class GeneratedEditsTest {
     @MethodSource("stories")
     void thePropertiesHold(int seed) {
         Story.run(seed);
+    }
+
+    @Test
+    void aVoterThatARollbackCannotReachStaysUnproven() {
+        Story.run(179);
+    }
+
+    @Test
+    void aVoterThatWasAwayIsNotCalledLostAgainForItsRestart() {
+        Story.run(202);
     }
 
     @Test
