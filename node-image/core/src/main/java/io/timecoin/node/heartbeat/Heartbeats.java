@@ -198,7 +198,7 @@ public final class Heartbeats {
         boolean plausible =
                 attestation.publicKey().equals(sender)
                         && isNamed(sender, attestation.witness())
-                        && isTimely(attestation, now);
+                        && Heartbeat.isTimely(attestation.timestamp(), now);
         if (!plausible) {
             return;
         }
@@ -229,11 +229,6 @@ public final class Heartbeats {
 
     private long age() {
         return 2 * interval.toSeconds();
-    }
-
-    private static boolean isTimely(Attestation attestation, Instant now) {
-        Instant time = Instant.ofEpochSecond(attestation.timestamp());
-        return Duration.between(time, now).abs().compareTo(Heartbeat.WINDOW) <= 0;
     }
 
     private boolean isNamed(PublicKey key, String name) {

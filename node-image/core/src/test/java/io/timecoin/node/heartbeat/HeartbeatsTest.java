@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,36 @@ class HeartbeatsTest {
 
         assertThat(of(1, 5).received(key(0), signed(heartbeat, signer(0)), now).isPresent())
                 .isEqualTo(vector.required("accepted").booleanValue());
+    }
+
+    @ParameterizedTest
+    @MethodSource("extremeTimes")
+    void aHeartbeatWithAnExtremeTimeIsIgnored(long time) {
+        Heartbeat.Signed extreme = signed(new Heartbeat("gold-0", 7, time, key(0)), signer(0));
+
+        assertThat(of(1, 5).received(key(0), extreme, now)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("extremeTimes")
+    void anAttestationWithAnExtremeTimeIsIgnored(long time) {
+        Heartbeat.Signed heartbeat = heartbeat(of(0, 5));
+        Heartbeats witness = of(1, 5);
+        witness.received(key(0), heartbeat, now);
+        Attestation extreme = new Attestation(heartbeat.heartbeat().hash(), "gold-2", time, key(2));
+
+        witness.received(
+                key(2),
+                new Attestation.Signed(extreme, signer(2).sign(extreme.signedBytes())),
+                now);
+
+        assertThat(witness.isRecorded(extreme)).isFalse();
+    }
+
+    private static LongStream extremeTimes() {
+        long first = Instant.MIN.getEpochSecond();
+        long last = Instant.MAX.getEpochSecond();
+        return LongStream.of(Long.MIN_VALUE, first - 1, first, last, last + 1, Long.MAX_VALUE);
     }
 
     private static Stream<JsonNode> ages() {

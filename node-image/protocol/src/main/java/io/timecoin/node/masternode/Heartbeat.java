@@ -41,7 +41,14 @@ public record Heartbeat(String address, long sequence, long timestamp, PublicKey
 
     /** Whether the timestamp is within {@link #WINDOW} of {@code now}. */
     public boolean isTimely(Instant now) {
-        return isTimely(Instant.ofEpochSecond(timestamp), now);
+        return isTimely(timestamp, now);
+    }
+
+    /** The same for any number that a peer gives as seconds since 1970, even one that is no {@link Instant}. */
+    public static boolean isTimely(long timestamp, Instant now) {
+        return timestamp >= Instant.MIN.getEpochSecond()
+                && timestamp <= Instant.MAX.getEpochSecond()
+                && isTimely(Instant.ofEpochSecond(timestamp), now);
     }
 
     public static boolean isTimely(Instant time, Instant now) {
