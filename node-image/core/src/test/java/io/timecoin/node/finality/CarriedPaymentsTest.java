@@ -127,6 +127,45 @@ class CarriedPaymentsTest extends ScriptedVoters {
         assertThat(world.disk.certificates()).isEmpty();
     }
 
+    @Test
+    void aHigherHeadOfADroppedBranchDoesNotCostTheCertificatesOfASecondRepair() {
+        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+        restart();
+        commitRewindBlock();
+        show(payment, 1);
+        assertThat(finalPayments()).containsExactly(payment);
+
+        world.disk.keepOnlySigningState(1, Hash.ZERO);
+        restart();
+        commit(Hash.ZERO);
+
+        assertThat(finalPayments()).containsExactly(payment);
+    }
+
+    @Test
+    void aRepairOnARewoundChainKeepsItsCertificatesWhileItIsBelowItsOldHead() {
+        commitRewindBlock();
+        show(payment, 1);
+        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+        restart();
+        assertThat(finalPayments()).isEmpty();
+
+        commit(FinalityWorld.CHAIN);
+
+        assertThat(finalPayments()).containsExactly(payment);
+    }
+
+    @Test
+    void aRepairOnARewoundChainKeepsAnOldHeadThatHasAHandoverOfThatBranch() {
+        commitRewindBlock();
+        world.disk.adopt(2);
+        world.disk.keepOnlySigningState(2, FinalityWorld.CHAIN);
+
+        restart();
+
+        assertThat(world.disk.repaired()).isPresent();
+    }
+
     @ParameterizedTest(name = "on the old branch: {0}")
     @ValueSource(booleans = {true, false})
     void aRepairedVoterReportsAsBeforeOnceItHasItsOldHead(boolean isSameBranch) {
