@@ -12,11 +12,13 @@ import io.timecoin.node.certificate.commit.SignedBytes;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
+import io.timecoin.node.certificate.recovery.RecoveryRefused;
 import io.timecoin.node.certificate.recovery.RecoverySignature;
 import io.timecoin.node.certificate.recovery.SignedStatement;
 import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
@@ -314,6 +316,29 @@ class RecoveryTrackerTest {
 
         assertThat(record.toBytes().length()).isBetween(100_000, 120_000);
         assertThat(RecoveryRecord.fromBytes(record.toBytes())).isEqualTo(record);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1L << 55, Long.MAX_VALUE - 1, Long.MAX_VALUE})
+    void aStatementWhoseHeightHasNoSlotIsRefused(long height) {
+        Statement honest = second.statement(2, true, Optional.empty());
+        SignedStatement lie =
+                new Statement(
+                                honest.author(),
+                                honest.survivors(),
+                                true,
+                                new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, 0, 0),
+                                membership,
+                                Optional.empty(),
+                                Optional.empty(),
+                                0,
+                                List.of())
+                        .sign(genesis.hash(), second.signer);
+        RecoveryRecord record = record(first.declare(2), lie);
+
+        assertThatThrownBy(() -> first.node().sign(record, false))
+                .isInstanceOf(RecoveryRefused.class)
+                .hasMessageContaining("impossible height");
     }
 
     @Test

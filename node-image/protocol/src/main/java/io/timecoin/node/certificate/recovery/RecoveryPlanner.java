@@ -19,6 +19,7 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -139,7 +140,7 @@ final class RecoveryPlanner {
         }
         Sha256.Running digest = new Sha256.Running().add(DOMAIN);
         statements.forEach(statement -> digest.add(Sha256.hash(statement.toBytes()).bytes()));
-        long timestamp = genesis.slotTime(below.height() + 1).getEpochSecond();
+        long timestamp = timestampAfter(below);
         // A block does not depend on the UTXO set below it.
         ChainState tip =
                 new ChainState(
@@ -151,6 +152,15 @@ final class RecoveryPlanner {
                 new BlockTerms(RuleSet.THIRD),
                 List.of(new RecoveryMark(digest.end(), seated).transaction(timestamp)),
                 0);
+    }
+
+    /** A statement does not prove its head, so a faulty survivor can name any height. */
+    private long timestampAfter(BlockHeader below) {
+        try {
+            return genesis.slotTime(Math.incrementExact(below.height())).getEpochSecond();
+        } catch (ArithmeticException | DateTimeException _) {
+            throw new RecoveryRefused("a statement names the impossible height " + below.height());
+        }
     }
 
     /** A survivor that has completed a handover holds the locks of all earlier sets, so those need no survivors. */
