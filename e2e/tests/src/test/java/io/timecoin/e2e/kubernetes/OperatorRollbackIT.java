@@ -1,5 +1,6 @@
 package io.timecoin.e2e.kubernetes;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -98,9 +99,12 @@ class OperatorRollbackIT {
         network.upgradeTo(image);
         network.await(
                 "in the second wave",
-                status -> status.rollout().image().equals(image) && status.rollout().wave() >= 2);
+                status ->
+                        status.rollout() instanceof RolloutStatus rollout
+                                && rollout.image().equals(image)
+                                && rollout.wave() >= 2);
         operator.stop();
-        RolloutStatus begun = network.status().rollout();
+        RolloutStatus begun = requireNonNull(network.status().rollout());
         assertThat(begun.step()).isEqualTo(RolloutStep.UPGRADING);
 
         startTheOther.run();

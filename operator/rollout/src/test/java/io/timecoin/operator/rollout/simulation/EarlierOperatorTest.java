@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
 import static io.timecoin.operator.rollout.simulation.ObservedRollout.voters;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -62,7 +63,7 @@ class EarlierOperatorTest {
         storeAsEarlierOperator(rollout, status -> status);
         rollout.scenario.tick();
 
-        assertThat(rollout.scenario.rollout().proof().unproven())
+        assertThat(requireNonNull(rollout.scenario.rollout().proof()).unproven())
                 .hasSize(3)
                 .isEqualTo(rollout.changed());
     }

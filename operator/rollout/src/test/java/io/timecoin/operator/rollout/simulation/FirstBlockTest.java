@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
 import static io.timecoin.operator.rollout.simulation.ObservedRollout.voters;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -117,7 +118,7 @@ class FirstBlockTest {
 
         rollout.until(() -> rollout.scenario.rollout().step() == RolloutStep.FINAL_GATE);
 
-        assertThat(rollout.scenario.rollout().proof().unproven()).isEmpty();
+        assertThat(requireNonNull(rollout.scenario.rollout().proof()).unproven()).isEmpty();
         assertThat(FakeOperator.write(rollout.scenario.status())).doesNotContain("{}");
     }
 

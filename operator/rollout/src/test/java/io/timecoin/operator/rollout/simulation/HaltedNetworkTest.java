@@ -87,7 +87,7 @@ class HaltedNetworkTest {
         assertThat(scenario.rollout().strategy()).isNull();
 
         scenario.network.start("gold-0");
-        scenario.runUntil(Duration.ofMinutes(1), status -> status.rollout().strategy() != null);
+        scenario.runUntil(Duration.ofMinutes(1), _ -> scenario.rollout().strategy() != null);
         scenario.network.start("silver-0");
         scenario.runUntil(RolloutStep.COMPLETE);
 
