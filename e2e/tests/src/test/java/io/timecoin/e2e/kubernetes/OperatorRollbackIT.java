@@ -100,9 +100,9 @@ class OperatorRollbackIT {
         network.await(
                 "in the second wave",
                 status ->
-                        status.rollout() instanceof RolloutStatus rollout
-                                && rollout.image().equals(image)
-                                && rollout.wave() >= 2);
+                        status.rollout() != null
+                                && status.rollout().image().equals(image)
+                                && status.rollout().wave() >= 2);
         operator.stop();
         RolloutStatus begun = requireNonNull(network.status().rollout());
         assertThat(begun.step()).isEqualTo(RolloutStep.UPGRADING);
