@@ -6,7 +6,9 @@ import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNode;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** All checkers of one network, with the history that they share and the exceptions that the manual names. */
 final class NetworkChecks {
@@ -14,6 +16,7 @@ final class NetworkChecks {
     private final ChainChecker chain;
     private final VoteChecker votes;
     private final NoticeChecker notices;
+    private final Set<VirtualNode> excluded = new HashSet<>();
     private final AbstentionChecker abstentions;
     private final EndorsementChecker endorsements;
     private final List<NetworkObserver> all;
@@ -62,11 +65,13 @@ final class NetworkChecks {
     void exclude(VirtualNode node) {
         history.excuse(node);
         chain.exclude(node);
+        excluded.add(node);
     }
 
     /** A repair excuses no signature. */
     void repaired(VirtualNode node) {
         abstentions.repaired(node);
+        notices.repaired(node);
         chain.allowHeightReset(node);
     }
 
@@ -74,6 +79,7 @@ final class NetworkChecks {
         chain.allowHeightReset(node);
         history.forgetPayments(node);
         abstentions.lostDisk(node);
+        notices.repaired(node);
     }
 
     void forgetVotes(VirtualNode node) {
@@ -91,7 +97,7 @@ final class NetworkChecks {
     void rewindTo(VirtualDisk backup, List<VirtualNode> restored) {
         long height = backup.head().height();
         history.rewindTo(backup, restored);
-        notices.rewind();
+        notices.rewind(excluded.stream().filter(node -> !restored.contains(node)).toList());
         abstentions.rewind();
         endorsements.rewindTo(height, history.chain().votersAt(height + 1));
     }

@@ -14,6 +14,7 @@ import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,13 +29,21 @@ final class NoticeChecker implements Checker {
     /** The payments that each node's current process has announced as confirmed. */
     private final Map<VirtualNode, Set<Hash>> confirmed = new HashMap<>();
 
+    /** What is final for each node that a rewind has left on the dropped branch, until it is repaired. */
+    private final Map<VirtualNode, Map<OutPoint, Hash>> finalSpendsOfLeft = new HashMap<>();
+
     NoticeChecker(NetworkHistory history) {
         this.history = history;
     }
 
-    /** Nothing that was final binds any longer. */
-    void rewind() {
+    /** What was final binds only the nodes that are left on the dropped branch. */
+    void rewind(Collection<VirtualNode> left) {
+        left.forEach(node -> finalSpendsOfLeft.putIfAbsent(node, new HashMap<>(finalSpends)));
         finalSpends.clear();
+    }
+
+    void repaired(VirtualNode node) {
+        finalSpendsOfLeft.remove(node);
     }
 
     @Override
@@ -78,10 +87,7 @@ final class NoticeChecker implements Checker {
         if (!(effect instanceof NodeAction.Notify(FinalityNotice notice))) {
             return;
         }
-        if (!history.isChecked(node) && history.mayMissRewind(node)) {
-            // It was left on the dropped branch, which the history has forgotten.
-            return;
-        }
+
         Set<Hash> inBlocks = confirmed.computeIfAbsent(node, _ -> new HashSet<>());
         switch (notice) {
             case FinalityNotice.Accepted(Transaction payment) -> {
@@ -137,14 +143,21 @@ final class NoticeChecker implements Checker {
 
     private void checkFinal(VirtualNode node, Transaction payment) {
         Hash txid = payment.txid();
+        boolean isCertified =
+                !history.payments().certifiedIn(txid).isEmpty()
+                        || (finalSpendsOfLeft.containsKey(node)
+                                && history.payments().wasCertifiedOnDroppedBranch(txid));
         // The mark of a recovery block has no inputs, and needs no certificate.
         require(
-                payment.spends().isEmpty() || !history.payments().certifiedIn(txid).isEmpty(),
+                payment.spends().isEmpty() || isCertified,
                 "%s announces %s, which is not final",
                 node,
                 txid);
         for (OutPoint coin : payment.spends()) {
-            Hash first = finalSpends.computeIfAbsent(coin, _ -> txid);
+            Hash first =
+                    finalSpendsOfLeft
+                            .getOrDefault(node, finalSpends)
+                            .computeIfAbsent(coin, _ -> txid);
             require(first.equals(txid), "%s and its rival %s are both final", first, txid);
         }
     }

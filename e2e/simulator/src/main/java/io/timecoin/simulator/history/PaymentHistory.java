@@ -33,6 +33,7 @@ public final class PaymentHistory {
     private final Map<Hash, Transaction> payments = new HashMap<>();
     private final Map<InSet, Set<PublicKey>> approvers = new HashMap<>();
     private final Map<Hash, NavigableSet<Long>> certifiedIn = new HashMap<>();
+    private final Set<Hash> certifiedOnDroppedBranch = new HashSet<>();
     private final Map<Hash, Binding> binding = new LinkedHashMap<>();
     private final Map<OutPoint, Binding> bindingSpends = new HashMap<>();
 
@@ -95,6 +96,11 @@ public final class PaymentHistory {
         return certifiedIn.getOrDefault(txid, Collections.emptyNavigableSet());
     }
 
+    /** Whether a rewind has dropped a certificate of the payment that some node had stored. */
+    public boolean wasCertifiedOnDroppedBranch(Hash txid) {
+        return certifiedOnDroppedBranch.contains(txid);
+    }
+
     /** Returns the binding spend of a coin. */
     public Optional<Binding> bindingSpend(OutPoint coin) {
         return Optional.ofNullable(bindingSpends.get(coin));
@@ -144,6 +150,7 @@ public final class PaymentHistory {
                 voters.forEach(voter -> voided.add(voter, approved.txid(), approved.set()));
             }
         });
+        certifiedIn.keySet().stream().filter(isDropped).forEach(certifiedOnDroppedBranch::add);
         certifiedIn.keySet().removeIf(isDropped);
         approvers.clear();
         binding.clear();

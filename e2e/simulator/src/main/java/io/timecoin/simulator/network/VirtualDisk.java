@@ -26,6 +26,7 @@ import io.timecoin.node.recovery.RewindWitnesses;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.sync.BlockSource;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /** Simulates a node's store, the only state that survives a crash. Batches are written atomically. {@code StoreContract} holds it to the real store. */
 public final class VirtualDisk {
@@ -46,7 +48,8 @@ public final class VirtualDisk {
             CertifiedBlock block,
             ChainState state,
             List<UtxoChange> changes,
-            Membership membership) {}
+            Membership membership,
+            LongSupplier heightDue) {}
 
     private final TreeMap<Long, CertifiedBlock> blocks = new TreeMap<>();
     private Optional<Bytes> record = Optional.empty();
@@ -77,13 +80,15 @@ public final class VirtualDisk {
     private ChainState head;
     private Membership membership;
 
-    public VirtualDisk(Genesis genesis) {
+    /** Creates a new store, whose repairs read this clock. */
+    public VirtualDisk(Genesis genesis, InstantSource clock) {
         this(
                 new Origin(
                         CertifiedBlock.genesis(genesis),
                         ChainState.genesis(genesis),
                         genesis.changes(),
-                        Membership.genesis(genesis.memberSet())));
+                        Membership.genesis(genesis.memberSet()),
+                        () -> Abstention.heightDue(genesis, clock.instant())));
     }
 
     private VirtualDisk(Origin origin) {
@@ -98,14 +103,33 @@ public final class VirtualDisk {
 
     /** Erases everything except the signing state, like {@code time-node resync}. */
     public void clearBlocks() {
-        long through = Abstention.afterRepair(payments.abstainsThrough(), height());
+        long stored = payments.abstainsThrough();
+        boolean mayHaveLostLocks = mayHaveLostLocks();
+        long known = Math.max(height(), record().map(ConsensusRecord::height).orElse(0L));
+        long through =
+                mayHaveLostLocks
+                        ? Abstention.afterLoss(
+                                stored, Math.max(known, origin.heightDue().getAsLong()))
+                        : Abstention.afterRepair(stored, height());
         if (through > 0) {
             payments.abstain(through);
         }
         payments.keepOnlySigningState(height(), head.hash());
+        payments.countAsAdoptedBeforeRepair(membership.branch().firstSet());
+        if (mayHaveLostLocks) {
+            payments.dropKeptHandover();
+        }
         rewind = Optional.empty();
         rewindWitnesses = RewindWitnesses.NONE;
         startAtGenesis();
+    }
+
+    private boolean mayHaveLostLocks() {
+        return Abstention.mayHaveLostLocks(
+                payments.abstainsThrough(),
+                payments.adoptedBeforeRepair(),
+                height(),
+                membership.number());
     }
 
     private void startAtGenesis() {
@@ -152,7 +176,8 @@ public final class VirtualDisk {
      * handover counts as complete if both had completed it.
      */
     public void restore(VirtualDisk other) {
-        long adopted = Math.min(payments.adopted(), other.payments.adopted());
+        long adopted =
+                mayHaveLostLocks() ? 0 : Math.min(payments.adopted(), other.payments.adopted());
         clearBlocks();
         blocks.putAll(other.blocks);
         certificatesOfPruned.putAll(other.certificatesOfPruned);

@@ -77,8 +77,8 @@ public final class VirtualNetwork {
         this.genesis = genesis(signers, blockInterval, admission, coins);
         this.chainId = genesis.hash();
         this.genesisCoins = genesis.changes().stream().map(UtxoChange::utxo).toList();
-        this.blankDisk = new VirtualDisk(genesis);
         this.time = new VirtualTime(genesis.slotTime(1).minusSeconds(1), random);
+        this.blankDisk = new VirtualDisk(genesis, time::now);
         this.conditions = new LinkConditions(random);
         this.links = new VirtualLinks(time, conditions, random);
         signers.forEach(this::add);

@@ -52,7 +52,7 @@ final class RewindScenarios {
     private long rewindAll() {
         network.startAll();
         network.run(Duration.ofSeconds(9));
-        VirtualDisk backup = new VirtualDisk(network.genesis());
+        VirtualDisk backup = voters.getFirst().disk().blank();
         backup.restore(voters.getFirst().disk());
         Spender spender = new Spender(network, simulation.random(), false);
         spender.start();

@@ -3,13 +3,14 @@ package io.timecoin.simulator.network;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.simulation.StoreContract;
+import java.time.InstantSource;
 import java.util.List;
 
 /** The simulator's disk answers as the real store does. */
 class VirtualDiskContractTest extends StoreContract<VirtualDisk> {
     @Override
     protected VirtualDisk create() {
-        return new VirtualDisk(GENESIS);
+        return new VirtualDisk(GENESIS, InstantSource.system());
     }
 
     @Override

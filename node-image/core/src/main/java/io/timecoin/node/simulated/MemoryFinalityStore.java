@@ -148,6 +148,16 @@ public final class MemoryFinalityStore implements FinalityStore {
         adopted = 0;
     }
 
+    /** After {@link #keepOnlySigningState}, adds a voter set that needed no lock handover, as the first of a branch does. */
+    public void countAsAdoptedBeforeRepair(long set) {
+        adoptedBeforeRepair = Math.max(adoptedBeforeRepair, set);
+    }
+
+    /** After {@link #keepOnlySigningState}, makes the key repeat its lock handover, because locks may be missing. */
+    public void dropKeptHandover() {
+        repaired = repaired.map(RepairedStore::withoutHandover);
+    }
+
     /** After {@link #keepOnlySigningState}, drops what a repair by release 1.5.0 does not keep. */
     public void dropWhatOlderRepairsDrop() {
         clearReported();

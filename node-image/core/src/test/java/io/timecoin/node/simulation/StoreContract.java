@@ -9,6 +9,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
@@ -18,6 +19,7 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.RepairedStore;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -45,6 +47,8 @@ public abstract class StoreContract<S> {
 
     /** Blocks after which the real store has moved an undecided payment from its journal to rows of its own. */
     private static final int OLD = 6;
+
+    private static final long SET_OF_A_REWIND = 1_800_000_000_000L;
 
     private final StoreWrites writes = new StoreWrites(0);
 
@@ -616,6 +620,64 @@ public abstract class StoreContract<S> {
         restore(store, started());
 
         assertThat(start(store).finality().abstainsThrough()).isEqualTo(6);
+    }
+
+    @Test
+    void aSecondRepairBelowTheRewindBlockCountsTheLocksAsLost() {
+        S source = started();
+        List<Consumer<S>> repairs =
+                List.of(
+                        this::resync,
+                        store -> restore(store, source),
+                        store -> importSnapshot(store, source));
+        commitEmpty(source, 1);
+        for (Consumer<S> repair : repairs) {
+            S store = started();
+            write(store, List.of(new Write.Adopted(SET_OF_A_REWIND)));
+            // The backup's block may be of a branch that the rewind has dropped.
+            restore(store, source);
+            assertThat(start(store).finality().repaired())
+                    .map(RepairedStore::adopted)
+                    .contains(SET_OF_A_REWIND);
+            long due = Abstention.heightDue(GENESIS, Instant.now());
+
+            repair.accept(store);
+
+            FinalityStore finality = start(store).finality();
+            assertThat(finality.abstainsThrough())
+                    .isGreaterThanOrEqualTo(Abstention.afterLoss(0, due));
+            assertThat(finality.repaired()).map(RepairedStore::adopted).contains(0L);
+        }
+    }
+
+    @Test
+    void aRepairCountsTheFirstSetOfABranchAsAdopted() {
+        S store = started();
+        Membership first = Membership.genesis(GENESIS.memberSet());
+        Membership rewound =
+                new Membership(
+                        SET_OF_A_REWIND,
+                        first.set(),
+                        first.earlier(),
+                        first.waiting(),
+                        first.deposits(),
+                        first.registered(),
+                        first.departing(),
+                        first.unseated(),
+                        new Branch(1, SET_OF_A_REWIND));
+        Write.Commit commit = writes.nextCommit(List.of());
+        write(
+                store,
+                List.of(
+                        new Write.Commit(
+                                commit.block(),
+                                commit.after(),
+                                commit.changes(),
+                                Optional.of(rewound))));
+
+        resync(store);
+
+        assertThat(start(store).finality().adoptedBeforeRepair()).isEqualTo(SET_OF_A_REWIND);
     }
 
     /** Adds a block with another membership to the batch, and returns that membership. */

@@ -24,7 +24,6 @@ import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RepairTable;
 import io.timecoin.node.store.table.ReportedPaymentTable;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,10 +99,8 @@ public final class SigningState {
         writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(common));
     }
 
-    /** No block is decided before its slot, so the clock bounds the height of a store that cannot be read. */
     private static long heightDue(Genesis genesis) {
-        return Duration.between(genesis.slotTime(0), Instant.now()).toSeconds()
-                / genesis.blockIntervalSeconds();
+        return Abstention.heightDue(genesis, Instant.now());
     }
 
     /** Reads each part by itself, so that damage to one does not cost the others. */
@@ -226,7 +223,7 @@ public final class SigningState {
                             .map(earlier -> earlier.followedBy(now))
                             .orElse(now);
             // It vouches for the locks and the reported payments, which may just have been dropped.
-            return isAllKept ? known : new RepairedStore(known.height(), known.head(), 0, false);
+            return isAllKept ? known : known.withoutHandover();
         }
 
         /** Returns the readable certificates of the payments among these rows, in their order. */

@@ -25,6 +25,11 @@ public record RepairedStore(long height, Hash head, long adopted, boolean isWhol
         return next.height < height || next.adopted < adopted ? this : next;
     }
 
+    /** Returns the same head, for a store that may lack some of what its lock handover left. */
+    public RepairedStore withoutHandover() {
+        return new RepairedStore(height, head, 0, false);
+    }
+
     /** Returns the stored form, without {@link #isWhole}: older releases copy this row, and would vouch for what they drop. */
     public Bytes toBytes() {
         return new BincodeWriter().u64(height).raw(head.bytes()).u64(adopted).toBytes();
