@@ -36,10 +36,7 @@ final class GateChecks {
     /** Emits the event that these masternodes have passed the gates, unless there are none. */
     static PartialDecision announcePass(ReconcileContext context, List<String> checked) {
         RolloutStatus rollout = context.current();
-        String wave =
-                rollout.wave() == 0
-                        ? "before wave 1"
-                        : "wave %d of %d".formatted(rollout.wave(), rollout.waves());
+        String wave = WaveText.of(rollout);
         // The blocks gate measures again after a missed slot, so a wave can pass in spite of one.
         String missed =
                 rollout.missedSlots() == 0

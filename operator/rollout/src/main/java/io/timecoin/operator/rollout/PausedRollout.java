@@ -5,6 +5,7 @@ import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import java.util.Optional;
 
 /**
@@ -28,7 +29,7 @@ final class PausedRollout {
         }
         return mustNotStop
                 ? hold(context, LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
-                : hold(context, "spec.rollout.paused to become false", false);
+                : hold(context, RolloutPause.END, false);
     }
 
     /** Keeps a due rollout from beginning while the window is closed. */

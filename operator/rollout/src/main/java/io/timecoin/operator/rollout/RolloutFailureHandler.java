@@ -96,7 +96,8 @@ final class RolloutFailureHandler {
             return PartialDecision.of(context, RolloutState::endPaused)
                     .emit(
                             EventReason.ROLLOUT_PAUSED,
-                            "the rollout is stopped until the spec changes; set rollout.restartAt to retry")
+                            "the rollout is stopped until the spec changes; set rollout.restartAt to retry"
+                                    + (canReturn ? ", or run timenet rollback" : ""))
                     .to(new Move.Wait());
         }
         if (!canReturn) {

@@ -67,7 +67,8 @@ final class StatusEvents {
             return Optional.of(
                     new RolloutEvent(
                             EventReason.ROLLOUT_SUSPENDED,
-                            "the rollout is paused on request; set spec.rollout.paused to false to resume it"));
+                            "the rollout is paused on request; to resume it, "
+                                    + RolloutPause.ADVICE));
         }
         return RolloutPause.isManual(previous) && !context.input().spec().rollout().paused()
                 ? Optional.of(new RolloutEvent(EventReason.ROLLOUT_RESUMED, "the pause has ended"))

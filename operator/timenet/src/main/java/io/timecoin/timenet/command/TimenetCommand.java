@@ -17,8 +17,11 @@ import io.timecoin.timenet.command.node.NodeTool;
 import io.timecoin.timenet.command.node.Start;
 import io.timecoin.timenet.command.node.Stop;
 import io.timecoin.timenet.command.plan.Plan;
+import io.timecoin.timenet.command.rollout.Pause;
 import io.timecoin.timenet.command.rollout.Promote;
+import io.timecoin.timenet.command.rollout.Resume;
 import io.timecoin.timenet.command.rollout.Rollback;
+import io.timecoin.timenet.command.rollout.ShowHistory;
 import io.timecoin.timenet.command.rollout.Upgrade;
 import io.timecoin.timenet.command.rollout.Wait;
 import java.util.ArrayList;
@@ -67,8 +70,16 @@ public final class TimenetCommand {
                             new Entry("upgrade IMAGE", "Rolls out another image in gated waves"),
                             new Entry("down [NAME]", "Stops it, and keeps its keys and chain")),
                     List.of(
-                            new Task("Change", "plan", "promote", "rollback", "wait", "image"),
-                            new Task("Inspect", "ls", "console", "logs", "report"),
+                            new Task(
+                                    "Change",
+                                    "plan",
+                                    "pause",
+                                    "resume",
+                                    "promote",
+                                    "rollback",
+                                    "wait",
+                                    "image"),
+                            new Task("Inspect", "ls", "history", "console", "logs", "report"),
                             new Task("Share a chain", "join", "endorse"),
                             new Task("Repair", "start", "node", "recover"),
                             new Task("Test", "faucet", "load", "stop", "kill", "check", "compose"),
@@ -92,6 +103,8 @@ public final class TimenetCommand {
                     Map.entry("images", "image ls"),
                     Map.entry("image list", "image ls"),
                     Map.entry("update", "upgrade IMAGE"),
+                    Map.entry("unpause", "resume"),
+                    Map.entry("rollout", "--help"),
                     Map.entry("undo", "rollback"),
                     Map.entry("abort", "rollback"),
                     Map.entry("restart", "kill NODE"),
@@ -133,9 +146,12 @@ public final class TimenetCommand {
                                 new Status(context),
                                 new ShowConsole(context),
                                 new Upgrade(context),
+                                new Pause(context),
+                                new Resume(context),
                                 new Promote(context),
                                 new Rollback(context),
                                 new Wait(context),
+                                new ShowHistory(context),
                                 new Recover(context),
                                 new Logs(context),
                                 new WriteReport(context),

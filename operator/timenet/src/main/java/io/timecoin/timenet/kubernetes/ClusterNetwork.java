@@ -182,6 +182,17 @@ record ClusterNetwork(
     public void annotate(String key, String value) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata/annotations").put(key, value);
+        merge(patch);
+    }
+
+    @Override
+    public void setPaused(boolean paused) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/spec/rollout").put("paused", paused);
+        merge(patch);
+    }
+
+    private void merge(ObjectNode patch) {
         client.resources(TimeNetwork.class)
                 .inNamespace(namespace)
                 .withName(name)

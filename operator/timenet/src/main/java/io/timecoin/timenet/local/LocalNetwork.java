@@ -50,6 +50,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The client of a local network, backed by its state folder and its processes. */
@@ -215,12 +216,23 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
 
     @Override
     public void change(TimeNetwork wanted) throws IOException {
+        store(() -> wanted);
+    }
+
+    @Override
+    public void setPaused(boolean paused) throws IOException {
+        store(() -> new ManifestLoader().withPaused(desired(), paused));
+    }
+
+    /** Computes the desired state under the lock, so that it can build on the stored one. */
+    private void store(Supplier<TimeNetwork> change) throws IOException {
         try (StateLock _ = folder.acquireCommandLock()) {
             if (!isSupervised()) {
                 throw CommandException.notFound(
                         "network " + name() + " is down; timenet up brings it up");
             }
             new SupervisorProcess(folder).ensure(context);
+            TimeNetwork wanted = change.get();
             if (Masternodes.of(wanted.getSpec()).stream()
                     .anyMatch(masternode -> folder.node(masternode.name()).isRetired())) {
                 // A new masternode needs its key and ports before the supervisor sees it.

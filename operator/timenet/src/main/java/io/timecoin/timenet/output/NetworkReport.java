@@ -13,6 +13,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,9 @@ public record NetworkReport(
         addSection(lines, masternodes.lines(width));
         addSection(lines, StatusLines.rolloutProgress(status).stream().toList());
         addSection(lines, StatusLines.unhealthyConditions(status));
+        if (RolloutPause.isIdle(status)) {
+            addSection(lines, List.of(RolloutPause.NOTICE));
+        }
         addSection(lines, StatusLines.warnings(status).stream().map("warning: "::concat).toList());
         addSection(
                 lines,

@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +110,7 @@ public record NetworkScreen(
         // While paused, its gates are not checked and its time does not run. An abort goes on.
         if (status.phase() == Phase.PAUSED && rollout.abortedAt() == null) {
             page.add(YELLOW, "rollout", "%s, paused at %s%s".formatted(image, summary, wave));
-            page.add("", "to resume", "set spec.rollout.paused to false");
+            page.add("", "to resume", RolloutPause.ADVICE);
             return;
         }
         page.add(

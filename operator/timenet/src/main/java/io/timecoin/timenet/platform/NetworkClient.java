@@ -108,6 +108,14 @@ public interface NetworkClient {
     /** Stores a new desired state, which the caller has validated. */
     void change(TimeNetwork wanted) throws IOException;
 
+    /** Sets {@code spec.rollout.paused}, and keeps whatever another client has changed meanwhile. */
+    void setPaused(boolean paused) throws IOException;
+
+    /** Whether the spec pauses rollouts. */
+    default boolean isPaused() {
+        return desired().getSpec().rollout().paused();
+    }
+
     /** Sets one annotation of the network. */
     void annotate(String key, String value) throws IOException;
 

@@ -65,6 +65,9 @@ class HabitsTest {
         "status joined, status -n joined",
         "wait joined, wait -n joined",
         "promote joined, promote -n joined",
+        "pause joined, pause -n joined",
+        "resume joined, resume -n joined",
+        "history joined, history -n joined",
         "down joined, down -n joined"
     })
     void aHabitDoesWhatTheUsualFormDoes(String habit, String usual) {

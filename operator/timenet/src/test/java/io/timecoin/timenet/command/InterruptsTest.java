@@ -30,7 +30,7 @@ class InterruptsTest {
     private static final String PROGRESS = "\u001b[?7l";
 
     private static final List<String> READ_ONLY =
-            List.of("plan", "status", "console", "wait", "logs", "ls", "image ls");
+            List.of("plan", "status", "console", "wait", "history", "logs", "ls", "image ls");
 
     /** A command, and a part of its notice at the last step that it reaches while its network is down. */
     record Case(String command, String arguments, String notice) {}
@@ -41,6 +41,8 @@ class InterruptsTest {
                     new Case("join", "time-join:damaged", "nothing was changed"),
                     new Case("endorse", "--withdraw " + "a".repeat(64), "nothing was changed"),
                     new Case("upgrade", "time-node:0.0.404", "nothing was changed"),
+                    new Case("pause", "-n joined", "nothing was changed"),
+                    new Case("resume", "-n joined", "nothing was changed"),
                     new Case("promote", "-n joined", "nothing was changed"),
                     new Case("rollback", "-n joined", "nothing was changed"),
                     new Case("recover", "--lost free-0", "nothing was changed"),

@@ -68,7 +68,7 @@ class NetworkScreenTest {
         assertThat(lines(paused, USUAL))
                 .containsSequence(
                         "rollout    time-node:1.0.0 to time-node:1.0.1, paused at wave 2/4: node-1",
-                        "to resume  set spec.rollout.paused to false",
+                        "to resume  run timenet resume, or set spec.rollout.paused to false",
                         "");
     }
 

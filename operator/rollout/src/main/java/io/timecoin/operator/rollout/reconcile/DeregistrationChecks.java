@@ -10,6 +10,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Instant;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class DeregistrationChecks {
             return Optional.of("the network is hibernated; set spec.hibernated to false");
         }
         if (input.spec().rollout().paused()) {
-            return Optional.of("spec.rollout.paused blocks all changes; set it to false");
+            return Optional.of("a pause blocks all changes; " + RolloutPause.ADVICE);
         }
         if (input.isHalted() || network.lacksQuorum()) {
             return Optional.of("the chain is halted, " + QuorumBudget.describe(network));

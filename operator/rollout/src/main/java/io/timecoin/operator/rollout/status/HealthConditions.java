@@ -217,10 +217,7 @@ record HealthConditions(ReconcileContext context, Network network) {
                     ConditionReason.MASTERNODES_DOWN,
                     "down: " + MessageText.abbreviate(down));
         }
-        return no(
-                type,
-                ConditionReason.AS_EXPECTED,
-                "no masternode is down, and no rollout has failed");
+        return no(type, ConditionReason.AS_EXPECTED, "no masternode is down");
     }
 
     private static String nameWithProgress(Masternode down) {

@@ -34,9 +34,12 @@ final class RolloutCondition {
                                 reason(rollout, waitReason),
                                 (waitReason == WaitReason.PAUSED && RolloutPhase.isActive(rollout)
                                                 ? paused(rollout)
-                                                : message(rollout))
+                                                : message(context, rollout))
                                         + unrevertable(context, rollout)
-                                        + pendingRestart(context, rollout)));
+                                        + pendingRestart(context, rollout)
+                                        + (RolloutPhase.isActive(rollout)
+                                                ? ""
+                                                : idlePause(context))));
     }
 
     private static ConditionResult ofIdle(ReconcileContext context, Move.Wait wait) {
@@ -63,10 +66,19 @@ final class RolloutCondition {
         if (context.isRolloutDue()) {
             String plan =
                     MessageText.count(wait.plan().size(), "wave")
-                            + " pending until rollout.paused is unset";
+                            + " waiting for "
+                            + RolloutPause.END;
             return no(type, ConditionReason.PAUSED, plan);
         }
-        return yes(type, ConditionReason.AS_EXPECTED, image + " on every masternode");
+        return yes(
+                type,
+                ConditionReason.AS_EXPECTED,
+                image + " on every masternode" + idlePause(context));
+    }
+
+    /** A pause outlasts the rollout that it was meant for, and would hold the next one. */
+    private static String idlePause(ReconcileContext context) {
+        return context.isPaused() ? "; " + RolloutPause.NOTICE : "";
     }
 
     private static ConditionReason reason(RolloutStatus rollout, WaitReason waitReason) {
@@ -99,10 +111,11 @@ final class RolloutCondition {
 
     private static String paused(RolloutStatus rollout) {
         return Phases.summary(rollout)
-                + ": the rollout is paused; to resume it, set spec.rollout.paused to false";
+                + ": the rollout is paused; to resume it, "
+                + RolloutPause.ADVICE;
     }
 
-    private static String message(RolloutStatus rollout) {
+    private static String message(ReconcileContext context, RolloutStatus rollout) {
         String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
         return switch (RolloutPhase.of(rollout)) {
             case RolloutPhase.BeforeWaves _, RolloutPhase.Wave _, RolloutPhase.FinalGate _ ->
@@ -114,6 +127,11 @@ final class RolloutCondition {
                                     Phases.summary(rollout),
                                     waitingFor,
                                     RolloutText.failure(rollout));
+            case RolloutPhase.Paused _
+                    when context.stable().isPresent()
+                            && !context.history().isStable(rollout.revision()) ->
+                    RolloutText.failure(rollout)
+                            + "; run timenet rollback, change the spec, or set rollout.restartAt to retry";
             case RolloutPhase.Paused _, RolloutPhase.Failed _ ->
                     RolloutText.failure(rollout)
                             + "; change the spec, or set rollout.restartAt to retry";

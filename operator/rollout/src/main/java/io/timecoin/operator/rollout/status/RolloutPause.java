@@ -7,6 +7,15 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 
 /** Tells the two meanings of the reason {@code Paused} apart: a user's request, and a failure under {@code onFailure: Pause}. */
 public final class RolloutPause {
+    /** How to end a pause on request: with the CLI, and without it. */
+    public static final String ADVICE = "run timenet resume, or set spec.rollout.paused to false";
+
+    /** What a paused change waits for. */
+    public static final String END = "the pause to end: " + ADVICE;
+
+    /** Describes a pause that holds no change yet. */
+    public static final String NOTICE = "rollouts are paused; to resume them, " + ADVICE;
+
     private RolloutPause() {}
 
     /** Whether a rollout, begun or due, waits for {@code spec.rollout.paused} to become false. */
@@ -18,5 +27,14 @@ public final class RolloutPause {
                         .findIn(status)
                         .filter(ConditionReason.PAUSED::matches)
                         .isPresent();
+    }
+
+    /** Whether rollouts are paused while the network runs its spec, so that no unhealthy condition says so. */
+    public static boolean isIdle(TimeNetworkStatus status) {
+        return ConditionType.ROLLOUT_COMPLETE
+                .findIn(status)
+                .filter(ConditionStatus.TRUE::matches)
+                .filter(complete -> complete.getMessage().endsWith(NOTICE))
+                .isPresent();
     }
 }

@@ -73,8 +73,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
                                     MessageText.abbreviate(differences),
                                     DeregistrationChecks.MIN_VOTERS));
         }
-        String pause =
-                context.isPaused() ? "; waiting for spec.rollout.paused to become false" : "";
+        String pause = context.isPaused() ? "; waiting for " + RolloutPause.END : "";
         return no(TYPE, ConditionReason.SCALING, MessageText.abbreviate(differences) + pause);
     }
 

@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,8 @@ class AbortTest {
         assertThat(FailureTest.condition(scenario, "Stalled").getMessage())
                 .isEqualTo(
                         "the change of masternodes[free].env.TIME_LOG_LEVEL was aborted on request;"
-                                + " the spec still holds the change: correct or revert it");
+                                + " the spec still holds the change: correct or revert it"
+                                + (paused ? "; " + RolloutPause.NOTICE : ""));
     }
 
     @Test

@@ -56,7 +56,7 @@ class KstatusTest {
                                 .orElseThrow()
                                 .getMessage())
                 .endsWith(
-                        ": the rollout is paused; to resume it, set spec.rollout.paused to false");
+                        ": the rollout is paused; to resume it, run timenet resume, or set spec.rollout.paused to false");
         assertThat(UnhealthyConditions.of(scenario.status()))
                 .extracting(Condition::getType, Condition::getReason)
                 .contains(tuple("RolloutComplete", "Paused"))

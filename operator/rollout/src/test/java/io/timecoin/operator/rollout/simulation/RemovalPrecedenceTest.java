@@ -50,7 +50,7 @@ class RemovalPrecedenceTest {
 
         assertThat(FailureTest.condition(scenario, "Scaled").getMessage())
                 .isEqualTo(
-                        "pool free has 1 masternode, the spec asks for 0; waiting for spec.rollout.paused to become false");
+                        "pool free has 1 masternode, the spec asks for 0; waiting for the pause to end: run timenet resume, or set spec.rollout.paused to false");
     }
 
     /** Five voters need four, so beside a dead voter the quorum would depend on the replacement's unproven change. */

@@ -58,7 +58,7 @@ class RestartAfterRollbackTest {
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).hasSize(2);
         assertRestartedOnStable();
         assertThat(scenario.eventMessages(EventReason.WAVE_PASSED).getLast())
-                .startsWith(inItsPreflight ? "wave 4 of 4" : "wave 3 of 3");
+                .startsWith(inItsPreflight ? "restart wave 4 of 4" : "restart wave 3 of 3");
         assertThat(scenario.network.missedSlots()).isEqualTo(missed);
     }
 

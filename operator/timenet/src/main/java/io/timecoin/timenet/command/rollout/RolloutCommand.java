@@ -34,6 +34,11 @@ abstract class RolloutCommand extends NetworkCommand {
     /** Makes the change, if any, and waits. Returns and throws as the methods of {@link RolloutControl} do. */
     abstract Outcome await(RolloutControl control) throws IOException, InterruptedException;
 
+    /** Returns the {@code result} in the JSON of a command that has done its job. */
+    String resultOfSuccess() {
+        return "Complete";
+    }
+
     /** Returns the exit code for a rollout that is held. */
     int exitCodeOfHold() {
         return ExitCode.OK.number();
@@ -52,7 +57,8 @@ abstract class RolloutCommand extends NetworkCommand {
                     () -> RolloutResult.of(running.name(), failure, statusAfter(failure, running)));
             throw failure;
         }
-        printJson(() -> RolloutResult.of(running.name(), outcome, running.status()));
+        printJson(() ->
+                RolloutResult.of(running.name(), outcome, resultOfSuccess(), running.status()));
         return outcome instanceof Outcome.Held ? exitCodeOfHold() : ExitCode.OK.number();
     }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  * The JSON that a {@link RolloutCommand} prints. Every field is always present; an unknown one is empty or 0.
  *
  * @param result {@code Complete}, {@code Held}, {@code Failed}, {@code TimedOut}, {@code Superseded}, {@code NotFound}
- *     or {@code Invalid}
+ *     or {@code Invalid}; {@code Paused} and {@code Resumed} take the place of the first for those commands
  * @param reason why the network does not run its spec, as the reason of a condition
  * @param message the explanation of a hold or an error
  * @param generation the generation of the spec that the status describes
@@ -38,10 +38,11 @@ record RolloutResult(
         long missedSlots,
         long height) {
 
-    static RolloutResult of(String network, Outcome outcome, TimeNetworkStatus status) {
+    static RolloutResult of(
+            String network, Outcome outcome, String success, TimeNetworkStatus status) {
         return outcome instanceof Outcome.Held(String message)
                 ? of(network, "Held", message, status)
-                : of(network, "Complete", "", status);
+                : of(network, success, "", status);
     }
 
     static RolloutResult of(String network, CommandException failure, TimeNetworkStatus status) {

@@ -134,8 +134,8 @@ public final class NetworkWait {
                         .filter(stable -> !stable.revision().equals(revision))
                         .filter(_ -> !isAborted(desired, status))
                         .map(stable ->
-                                ", rollout.paused in its manifest pauses it, timenet rollback%s goes back to %s"
-                                        .formatted(arguments, describe(stable, desired)))
+                                ", timenet pause%s pauses it, timenet rollback%s goes back to %s"
+                                        .formatted(arguments, arguments, describe(stable, desired)))
                         .orElse("");
         return "it continues in the background: timenet status --watch%s shows it%s, timenet down%s ends the network"
                 .formatted(arguments, back, arguments);

@@ -16,6 +16,7 @@ import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.timenet.output.StatusLines;
 import java.time.Instant;
 import java.util.Optional;
@@ -126,7 +127,7 @@ public record WaitCondition(
                 && !isAborting(status)) {
             return Optional.of(
                     new Outcome.Held(
-                            "the rollout is held by spec.rollout.paused; set it to false to resume"));
+                            "the rollout is paused; to resume it, " + RolloutPause.ADVICE));
         }
         Optional<Condition> waiting =
                 ConditionType.ROLLOUT_COMPLETE

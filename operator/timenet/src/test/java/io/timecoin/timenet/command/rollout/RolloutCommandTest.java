@@ -21,7 +21,9 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.status.Kstatus;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -45,11 +47,9 @@ class RolloutCommandTest {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final CliContext context =
-            CliContext.ofProcess()
-                    .with(
-                            new Terminal(
-                                    printing(out), printing(new ByteArrayOutputStream()), false));
+            CliContext.ofProcess().with(new Terminal(printing(out), printing(err), false));
 
     @Test
     void theStatusOfThePreviousGenerationIsNotTakenForTheResult() throws Exception {
@@ -237,6 +237,118 @@ class RolloutCommandTest {
                 .isInstanceOfSatisfying(
                         CommandException.class,
                         e -> assertThat(e.exitCode().number()).isEqualTo(3));
+    }
+
+    @Test
+    void aPauseReturnsOnceTheOperatorHasSeenIt() throws Exception {
+        int code =
+                run(
+                        new Pause(context),
+                        List.of(),
+                        network(2, NEW, upgrading(2)),
+                        paused(network(3, NEW, status(3, NEW, RolloutStep.UPGRADING, "Paused"))));
+
+        assertResult(code, 0, "Paused", "Paused");
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("rollouts of testnet are paused (time-node:1.0.1", "timenet resume");
+    }
+
+    @Test
+    void aPauseThatNoOperatorSeesTimesOut() throws Exception {
+        int code =
+                run(
+                        new Pause(context),
+                        List.of("--timeout", "1s"),
+                        network(2, NEW, upgrading(2)),
+                        paused(network(3, NEW, upgrading(2))));
+
+        assertResult(code, 4, "TimedOut", "InProgress");
+    }
+
+    @Test
+    void aPauseThatAnotherClientUndoesIsSuperseded() throws Exception {
+        int code =
+                run(
+                        new Pause(context),
+                        List.of(),
+                        network(2, NEW, upgrading(2)),
+                        network(4, NEW, upgrading(4)));
+
+        assertResult(code, 5, "Superseded", "InProgress");
+    }
+
+    @Test
+    void resumeDoesNotWaitForTheRollout() throws Exception {
+        int code =
+                run(
+                        new Resume(context),
+                        List.of(),
+                        paused(network(3, NEW, upgrading(3))),
+                        network(4, NEW, upgrading(4)));
+
+        assertResult(code, 0, "Resumed", "InProgress");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("are resumed", "timenet wait");
+    }
+
+    @Test
+    void resumeWithoutAPauseWritesNothing() throws Exception {
+        int code =
+                run(
+                        new Resume(context),
+                        List.of(),
+                        network(2, NEW, complete(2, NEW)),
+                        paused(network(3, NEW, complete(3, NEW))));
+
+        assertResult(code, 0, "Resumed", "");
+        assertThat(json().path("generation").asLong()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAUSED, Paused", "FAILED, Failed"})
+    void resumeFailsForARolloutThatStoppedAfterAFailure(RolloutStep step, String reason)
+            throws Exception {
+        int code =
+                run(new Resume(context), List.of(), network(2, NEW, status(2, NEW, step, reason)));
+
+        assertResult(code, 1, "Failed", reason);
+    }
+
+    @Test
+    void waitNamesTheCommandThatEndsAPause() throws Exception {
+        int code =
+                await(
+                        paused(
+                                network(
+                                        3,
+                                        NEW,
+                                        upgrading(3).toBuilder().phase(Phase.PAUSED).build())));
+
+        assertThat(code).isEqualTo(7);
+        assertThat(json().path("message").asText()).contains("timenet resume");
+    }
+
+    @Test
+    void waitNamesAPauseThatHasOutlastedItsRollout() throws Exception {
+        TimeNetworkStatus status = complete(3, OLD);
+        status.conditions()
+                .getLast()
+                .setMessage(OLD + " on every masternode; " + RolloutPause.NOTICE);
+
+        assertThat(await(paused(network(3, OLD, status)))).isZero();
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("rollouts are paused", "timenet resume");
+    }
+
+    private static TimeNetwork paused(TimeNetwork network) {
+        network.setSpec(
+                new ManifestLoader()
+                        .withPaused(TestNetworks.withImage(network.getSpec().image()), true)
+                        .getSpec());
+        return network;
+    }
+
+    private static TimeNetworkStatus upgrading(long generation) {
+        return status(generation, NEW, RolloutStep.UPGRADING, "InProgress");
     }
 
     private void assertResult(int code, int expected, String result, String reason)

@@ -47,6 +47,11 @@ final class ScriptedNetwork implements InvocationHandler {
             case "started", "masternodes" -> 4L;
             case "arguments", "hint" -> "";
             case "table" -> new Table(List.of("NAME"), List.of());
+            case "setPaused" -> {
+                // The first state is the one before the write.
+                polls = 2;
+                yield null;
+            }
             case "require", "change", "annotate" -> null;
             default -> throw new UnsupportedOperationException(method.getName());
         };

@@ -141,7 +141,7 @@ class WaitConditionTest {
         assertThat(NetworkWait.backgroundNotice(" -n testnet", DESIRED, before))
                 .isEqualTo(
                         "it continues in the background: timenet status --watch -n testnet shows it,"
-                                + " rollout.paused in its manifest pauses it, timenet rollback -n testnet"
+                                + " timenet pause -n testnet pauses it, timenet rollback -n testnet"
                                 + " goes back to time-node:1.0.0, timenet down -n testnet ends the"
                                 + " network");
         assertThat(NetworkWait.backgroundNotice("", DESIRED, TimeNetworkStatus.builder().build()))
