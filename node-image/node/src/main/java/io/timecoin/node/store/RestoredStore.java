@@ -193,6 +193,7 @@ public final class RestoredStore implements Consumer<VerifiedItem>, AutoCloseabl
     public void finish(SigningState kept) {
         StoreFiles.putIdentity(batch.writes(), identity, format);
         batch.flush();
+        kept.copyReportedPayments(database);
         kept.putIntoBackup(database.rows(), batch.writes());
         batch.flush();
         StorageFormats.markRecovery(database, batch.writes(), !ledger.recovery().isNone());

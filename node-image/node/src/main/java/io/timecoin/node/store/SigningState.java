@@ -9,6 +9,7 @@ import io.timecoin.node.core.consensus.Abstention;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.RepairedStore;
+import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipCodec;
 import io.timecoin.node.recovery.RecoveryState;
@@ -26,6 +27,7 @@ import io.timecoin.node.store.table.ReportedPaymentTable;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,15 +39,16 @@ import java.util.stream.Stream;
  */
 public final class SigningState {
     /** The state of a key that has no store. */
-    static final SigningState NONE = new SigningState(List.of(), 0, 0);
+    static final SigningState NONE = new SigningState(List.of(), Optional.empty(), 0, 0);
 
-    /** A repair holds the reported payments in memory. Beyond this it drops them all, and the voter repeats its lock handover. */
-    static final int MAX_REPORTED_BYTES = 16_000_000;
-
-    /** About what the two rows of a reported payment take in memory, besides the transaction. */
-    private static final int BYTES_PER_REPORTED = 400;
+    /** One faulty voter can report 64 MB, so the reported payments are copied in batches of this size. */
+    private static final int COPIED_AT_ONCE_BYTES = 4_000_000;
 
     private final List<Entry> entries;
+
+    /** The database whose reported payments are kept; empty if there are none, or one is unreadable. */
+    private final Optional<Path> reportedIn;
+
     private final long abstainsThrough;
 
     /** The latest voter set whose lock handover these locks reflect. */
@@ -58,7 +61,9 @@ public final class SigningState {
         }
     }
 
-    private SigningState(List<Entry> entries, long abstainsThrough, long adopted) {
+    private SigningState(
+            List<Entry> entries, Optional<Path> reportedIn, long abstainsThrough, long adopted) {
+        this.reportedIn = reportedIn;
         this.entries = List.copyOf(entries);
         this.abstainsThrough = abstainsThrough;
         this.adopted = adopted;
@@ -74,14 +79,33 @@ public final class SigningState {
         Reader reader = new Reader(directory, genesis, forget);
         Optional<Database> opened = reader.signingPart(() -> Database.open(place));
         if (opened.isEmpty()) {
-            return new SigningState(List.of(), Abstention.afterLoss(0, heightDue(genesis)), 0);
+            return new SigningState(
+                    List.of(), Optional.empty(), Abstention.afterLoss(0, heightDue(genesis)), 0);
         }
         try (Database database = opened.get()) {
-            return reader.read(database);
+            return reader.read(database, place);
         }
     }
 
-    /** Adds it to a write of the new store. */
+    /** Copies the reported payments into the new database, which must not have replaced the old one yet. */
+    public void copyReportedPayments(Database staged) {
+        if (reportedIn.isEmpty()) {
+            return;
+        }
+        try (Database old = Database.open(reportedIn.get())) {
+            Iterator<ReportedPayment> payments =
+                    new ReportedPaymentTable(old.rows()).all().iterator();
+            while (payments.hasNext()) {
+                staged.write(writes -> {
+                    while (payments.hasNext() && writes.bytes() < COPIED_AT_ONCE_BYTES) {
+                        ReportedPaymentTable.put(writes, payments.next());
+                    }
+                });
+            }
+        }
+    }
+
+    /** Adds all but the {@linkplain #copyReportedPayments reported payments} to a write of the new store. */
     public void put(RowWriter writes) {
         entries.forEach(entry -> entry.put(writes));
         if (abstainsThrough > 0) {
@@ -116,7 +140,7 @@ public final class SigningState {
             this.forget = forget;
         }
 
-        SigningState read(Database database) {
+        SigningState read(Database database, Path place) {
             RowReader rows = database.rows();
             List<Entry> entries = new ArrayList<>();
             for (Column column : List.of(Column.CONSENSUS, Column.LOCKS, Column.PENDING)) {
@@ -155,14 +179,14 @@ public final class SigningState {
                                     adoptedBefore,
                                     head.orElse(Long.MAX_VALUE),
                                     membership.map(Membership::number).orElse(0L));
+            Optional<Path> reportedIn = Optional.empty();
             if (isOfAnotherChain(rows)) {
                 entries.removeIf(entry ->
                         entry.column() == Column.CONSENSUS && RepairTable.isPage(entry.key()));
             } else {
                 entries.addAll(certificates(database, entries));
-                Optional<List<Entry>> reported =
-                        unlessDamaged(() -> reportedPayments(rows)).flatMap(found -> found);
-                reported.ifPresent(entries::addAll);
+                Optional<Long> reported = unlessDamaged(() -> countReportedPayments(rows));
+                reportedIn = reported.filter(count -> count > 0).map(_ -> place);
                 RepairedStore reached = reached(rows, adopted, hasAllLocks && reported.isPresent());
                 entries.add(new Entry(Column.CONSENSUS, RepairTable.HEAD, reached.toBytes()));
                 if (reached.isWhole()) {
@@ -171,12 +195,15 @@ public final class SigningState {
             }
             if (head.isPresent() && hasAllLocks) {
                 return new SigningState(
-                        entries, Abstention.afterRepair(stored, head.get()), adopted);
+                        entries, reportedIn, Abstention.afterRepair(stored, head.get()), adopted);
             }
             // The store's own heights count too, in case the clock is behind.
             long known = Math.max(head.orElse(0L), record.map(ConsensusRecord::height).orElse(0L));
             return new SigningState(
-                    entries, Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))), 0);
+                    entries,
+                    reportedIn,
+                    Abstention.afterLoss(stored, Math.max(known, heightDue(genesis))),
+                    0);
         }
 
         /** A declared rewind is about the blocks that the repair replaces. */
@@ -187,22 +214,9 @@ public final class SigningState {
                     || key.equals(LedgerStore.REWIND_WITNESSES);
         }
 
-        /** A lock handover counts on these, although they hold no lock yet. Returns empty if they are too many. */
-        private static Optional<List<Entry>> reportedPayments(RowReader rows) {
-            // Decoding also finds a damaged one, which would make the new store unusable too.
-            long bytes =
-                    new ReportedPaymentTable(rows)
-                            .all()
-                            .map(payment -> Bincode.encode(payment.transaction()))
-                            .mapToLong(encoded -> encoded.length() + BYTES_PER_REPORTED)
-                            .sum();
-            if (bytes > MAX_REPORTED_BYTES) {
-                return Optional.empty();
-            }
-            return Optional.of(
-                    rows.scan(Column.REPORTED, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
-                            .map(row -> new Entry(Column.REPORTED, row.key(), row.value()))
-                            .toList());
+        /** A lock handover counts on these, although they hold no lock yet. Decoding finds a damaged one, which would make the new store unusable too. */
+        private static long countReportedPayments(RowReader rows) {
+            return new ReportedPaymentTable(rows).all().count();
         }
 
         private RepairedStore reached(RowReader rows, long adopted, boolean isAllKept) {

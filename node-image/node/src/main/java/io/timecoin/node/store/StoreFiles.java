@@ -96,6 +96,7 @@ public final class StoreFiles {
                 throw StoreException.noStore(directory);
             }
             try (Database database = Database.create(prepareStaging(directory))) {
+                kept.copyReportedPayments(database);
                 database.write(writes -> {
                     putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
                     kept.put(writes);

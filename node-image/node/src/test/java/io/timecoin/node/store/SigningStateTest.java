@@ -134,9 +134,9 @@ class SigningStateTest {
     }
 
     @Test
-    void moreReportedPaymentsThanARepairHoldsCostTheLockHandover() {
+    void aFaultyVotersFloodOfReportedPaymentsDoesNotCostTheLockHandover() {
         adopt(3);
-        Bytes script = Bytes.of(new byte[SigningState.MAX_REPORTED_BYTES / 100]);
+        Bytes script = Bytes.of(new byte[200_000]);
         PublicKey reporter = chain.genesis().memberSet().keys().first();
         damage(writes -> {
             for (int coin = 0; coin < 100; coin++) {
@@ -149,7 +149,10 @@ class SigningStateTest {
         repair(false);
 
         assertKept(true, true);
-        assertThat(repaired().adopted()).isZero();
+        assertThat(repaired().adopted()).isEqualTo(3);
+        try (ChainStore store = open()) {
+            assertThat(store.ledger().reportedPayments().count()).isEqualTo(100);
+        }
     }
 
     @Test

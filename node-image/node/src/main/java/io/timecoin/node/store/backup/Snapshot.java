@@ -151,6 +151,7 @@ public final class Snapshot {
                             file,
                             page -> database.write(writes -> CommitWriter.create(writes, page)));
             UtxoAccumulator sum = outputs.read(in, proven.block().certificate().utxo(), progress);
+            signingState.copyReportedPayments(database);
             database.write(writes -> {
                 StoreFiles.putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
                 new BatchWriter(
