@@ -143,6 +143,16 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
+    void aStartOnTheBackupOfARehearsalKeepsTheOldHeadForTheResyncThatFollows() {
+        commitRewindBlock();
+        world.disk.keepOnlySigningState(5, FinalityWorld.CHAIN);
+
+        restart();
+
+        assertThat(world.disk.repaired()).isPresent();
+    }
+
+    @Test
     void aRepairOnARewoundChainKeepsItsCertificatesWhileItIsBelowItsOldHead() {
         commitRewindBlock();
         show(payment, 1);

@@ -64,6 +64,10 @@ final class OneApprover {
             Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin")), 0), new TxOutput(COIN, script));
     private final List<List<Integer>> sets = new ArrayList<>(List.of(List.of(0, 1, 2, 3)));
     final MemoryFinalityStore disk = new MemoryFinalityStore();
+
+    /** The hashes of the blocks, from the genesis to the head. */
+    final List<Hash> blocks = new ArrayList<>(List.of(FinalityWorld.CHAIN));
+
     final Finality finality = restarted();
     final List<OutPoint> prefetched = new ArrayList<>();
     private int minted;
@@ -81,9 +85,6 @@ final class OneApprover {
 
     /** The blocks below this height are missing, as after a snapshot import. */
     long lowest;
-
-    /** The hashes of the blocks, from the genesis to the head. */
-    final List<Hash> blocks = new ArrayList<>(List.of(FinalityWorld.CHAIN));
 
     Duration blockInterval = Duration.ofMinutes(10);
     Instant nextSlot = Instant.EPOCH.plus(blockInterval);
