@@ -176,7 +176,10 @@ public final class ConsensusDriver {
         deciding =
                 Optional.of(
                         new HeightConsensus(
-                                next, signer, settings.timeouts(), protection.record()));
+                                next,
+                                signer,
+                                settings.timeouts(),
+                                protection.record().filter(_ -> signer.isPresent())));
         awaitSlot(next.height());
     }
 
