@@ -5,14 +5,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** What the running command adds to its messages: its last words after Ctrl-C, and the options that its hints need. */
+/** What the running command adds to its messages: its last words after Ctrl-C, and the paths and options that its hints need. */
 public final class Guidance {
-    // All are guarded by this, because a shutdown hook reads them.
+    private final ProgramPaths programs;
+
+    // These are guarded by this, because a shutdown hook reads them.
     private Optional<Supplier<String>> notice = Optional.empty();
     private UnaryOperator<String> completion = UnaryOperator.identity();
     private Optional<Thread> runner = Optional.empty();
     private boolean prompting;
     private boolean interrupted;
+
+    /** Creates the guidance for a user who reaches the programs by these paths. */
+    public Guidance(ProgramPaths programs) {
+        this.programs = programs;
+    }
 
     /** Begins a command on this thread, and forgets what an earlier one has set. */
     synchronized void reset() {
@@ -56,7 +63,11 @@ public final class Guidance {
         completion = next;
     }
 
-    synchronized UnaryOperator<String> completion() {
+    String complete(String message) {
+        return programs.apply(completion().apply(message));
+    }
+
+    private synchronized UnaryOperator<String> completion() {
         return completion;
     }
 

@@ -73,7 +73,7 @@ public record Terminal(
                 interactive
                         ? Optional.of(new StreamPrompter(in, err, StandardCharsets.UTF_8))
                         : Optional.empty(),
-                new Guidance());
+                new Guidance(ProgramPaths.IN_PATH));
     }
 
     /** Creates a terminal that can redraw lines if it is interactive. */
@@ -99,7 +99,7 @@ public record Terminal(
                 System.in,
                 capabilities,
                 console.<Prompter>map(ConsolePrompter::new).or(ControllingTerminal::find),
-                new Guidance());
+                new Guidance(ProgramPaths.ofProcess()));
     }
 
     /** Returns a terminal for the same command that prints everything to standard error, and redraws nothing. */
@@ -125,7 +125,9 @@ public record Terminal(
         String name = program.getCommandName();
         List<String> lines =
                 page.lines(name, program.getCommandSpec().usageMessage().description()[0]);
-        lines.forEach(arguments.isEmpty() ? err::println : out::println);
+        lines.stream()
+                .map(this::withHints)
+                .forEach(arguments.isEmpty() ? err::println : out::println);
         return checked(name, (arguments.isEmpty() ? ExitCode.BAD_INPUT : ExitCode.OK).number());
     }
 
@@ -198,7 +200,7 @@ public record Terminal(
 
     /** Returns a message with its hints completed. {@link #printText} and {@link #printErr} do that themselves. */
     public String withHints(String message) {
-        return guidance.completion().apply(message);
+        return guidance.complete(message);
     }
 
     /** Whether a write to standard output has failed. A closed pipe does not count. */
@@ -279,7 +281,8 @@ public record Terminal(
         }
         guidance.setPrompting(true);
         try {
-            String answer = prompter.get().readLine(question + " [y/N] ").orElse("").strip();
+            String answer =
+                    prompter.get().readLine(withHints(question) + " [y/N] ").orElse("").strip();
             return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
         } finally {
             guidance.setPrompting(false);

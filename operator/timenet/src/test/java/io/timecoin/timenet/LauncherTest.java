@@ -115,6 +115,27 @@ class LauncherTest {
     }
 
     @Test
+    void theProgramLearnsHowTheShellReachesIt() throws Exception {
+        script(tools.resolve("in checkout"), "#!/bin/sh\ncd \"$CHECKOUT\" && exec ./timenet ls\n");
+        script(checkout.resolve("time-cli"), "#!/bin/sh\n");
+        program = tools.resolve("in checkout").toString();
+        Map<String, String> environment = Map.of("CHECKOUT", checkout.toString());
+
+        launch(environment, "jdk 25");
+        assertThat(takeCalls())
+                .contains("java -Dtimenet.typed=./timenet", "java -Dtime-cli.typed=./time-cli");
+
+        program =
+                Files.createSymbolicLink(tools.resolve("timenet"), checkout.resolve("timenet"))
+                        .toString();
+        launch("jdk 25", "ls");
+        assertThat(takeCalls())
+                .contains(
+                        "java -Dtimenet.typed=timenet",
+                        "java -Dtime-cli.typed=" + checkout.resolve("time-cli"));
+    }
+
+    @Test
     void aChangedSourceIsBuiltAgainAndAChangedTestIsNot() throws Exception {
         launch("jdk 25", "ls");
         Path test = checkout.resolve("operator/timenet/src/test/ATest.java");

@@ -56,7 +56,7 @@ final class Compose implements Callable<Integer> {
         TimeNetwork wanted = file.read(context, network.name());
         String project =
                 ComposeProject.render(
-                        wanted, file.path(context).toString(), ports, context.clock().instant());
+                        wanted, file.source(context), ports, context.clock().instant());
         if (Files.exists(output)) {
             throw CommandException.badInput(
                     output

@@ -40,6 +40,14 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
     }
 
     @Override
+    public List<String> stoppedAmong(Map<NodeId, String> voters) {
+        HealthSummary health = new HealthSummary(network.status());
+        return network.stoppedNodes().stream()
+                .filter(name -> isAmong(name, health, voters))
+                .toList();
+    }
+
+    @Override
     public void upgrade(String image, Map<NodeId, String> lost)
             throws IOException, InterruptedException {
         TimeNetwork wanted = new ManifestLoader().withImage(without(lost), image);

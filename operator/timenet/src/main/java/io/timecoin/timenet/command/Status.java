@@ -9,7 +9,6 @@ import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.output.NetworkScreen;
-import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import java.time.Duration;
@@ -65,10 +64,10 @@ final class Status extends NetworkCommand {
                         new NetworkScreen(
                                 shown.name(),
                                 shown.displayState(),
-                                StatusLines.withMessages(
-                                        shown.effectiveStatus(), context.terminal()::withHints),
+                                shown.effectiveStatus(),
                                 context.clock().instant(),
-                                shown.stoppedNodes());
+                                shown.stoppedNodes(),
+                                context.terminal()::withHints);
                 screen.draw(
                         view.lines(
                                 Screen.size(),

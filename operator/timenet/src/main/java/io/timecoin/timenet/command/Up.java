@@ -16,6 +16,7 @@ import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.command.plan.PlanPrinter;
 import io.timecoin.timenet.command.watch.NetworkWait;
+import io.timecoin.timenet.command.watch.ResultPrinter;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.kubernetes.CurrentCluster;
@@ -137,7 +138,7 @@ final class Up implements Callable<Integer> {
         }
         TimeNetwork wanted = file.read(context, network.name());
         network.select(wanted.getMetadata().getName());
-        NetworkClient running = platform.createOrUpdate(wanted, file.path(context).toString());
+        NetworkClient running = platform.createOrUpdate(wanted, file.source(context));
         return awaitNetwork(running, WaitCondition.spec(running.desired().getSpec()), start, limit);
     }
 
@@ -150,17 +151,15 @@ final class Up implements Callable<Integer> {
     private int awaitNetwork(
             NetworkClient running, WaitCondition condition, Instant start, WaitLimit limit)
             throws InterruptedException {
+        CliContext progress = NetworkWait.progressContext(context, format);
         NetworkWait wait =
                 new NetworkWait(
-                        NetworkWait.progressContext(context, format),
-                        running,
-                        condition,
-                        eventsBefore(start, running.events()));
+                        progress, running, condition, eventsBefore(start, running.events()));
         wait.await(
                 limit,
                 () -> {
                     awaitEstimate(running);
-                    wait.printOverview();
+                    new ResultPrinter(progress.terminal(), running).running();
                 });
         if (format == Format.JSON) {
             context.terminal().print(StateFiles.toJson(running.access()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
+import io.fabric8.kubernetes.client.dsl.Loggable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.cli.CommandException;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The client of a network on Kubernetes, backed by its TimeNetwork resource. */
 record ClusterNetwork(
@@ -155,6 +157,10 @@ record ClusterNetwork(
         new ClusterImages(context, cluster, client).require(image);
     }
 
+    /** Refuses nothing: only the cluster knows what it can pull. */
+    @Override
+    public void requireObtainable(ImageReference image) {}
+
     /** Always false: the operator reports an image that cannot be pulled, and rolls back. */
     @Override
     public boolean lacks(ImageReference image) {
@@ -200,12 +206,14 @@ record ClusterNetwork(
     }
 
     @Override
-    public void showLog(String masternode, boolean follow) throws InterruptedException {
-        var log =
+    public void showLog(String masternode, boolean follow, OptionalInt tail)
+            throws InterruptedException {
+        var container =
                 client.pods()
                         .inNamespace(namespace)
                         .withName(podOf(masternode))
                         .inContainer(Names.CONTAINER);
+        Loggable log = tail.isPresent() ? container.tailingLines(tail.getAsInt()) : container;
         if (!follow) {
             context.terminal().out().print(log.getLog());
             context.terminal().out().flush();

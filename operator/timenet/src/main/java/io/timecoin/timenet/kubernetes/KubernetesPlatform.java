@@ -21,6 +21,7 @@ import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.timenet.platform.ImageOverride;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.PauseNotice;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.nio.file.Path;
@@ -240,6 +241,7 @@ public final class KubernetesPlatform implements Platform {
         String name = known.getMetadata().getName();
         Optional<String> kept = ImageOverride.of(before, known, named(name).status(), applied);
         kept.ifPresent(image -> context.terminal().printErr(ImageOverride.notice(name, image)));
+        PauseNotice.of(known, applied).ifPresent(context.terminal()::printErr);
         return kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
     }
 

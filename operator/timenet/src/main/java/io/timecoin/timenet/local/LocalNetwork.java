@@ -49,6 +49,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -210,6 +211,14 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     }
 
     @Override
+    public void requireObtainable(ImageReference image) {
+        Optional<CommandException> refusal = new ImageSource(context).unavailability(image);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    @Override
     public boolean lacks(ImageReference image) {
         return ImageStore.of(context).find(image).isEmpty();
     }
@@ -248,7 +257,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     }
 
     @Override
-    public void showLog(String masternode, boolean follow)
+    public void showLog(String masternode, boolean follow, OptionalInt tail)
             throws IOException, InterruptedException {
         NodeFolder node = masternode(masternode);
         Path log = node.currentLog();
@@ -259,7 +268,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
                             : "%s was moved or deleted; %s begins a new one at its next start"
                                     .formatted(node.log(), masternode));
         }
-        new LogFile(node::currentLog, context.terminal().out()).show(follow);
+        new LogFile(node::currentLog, context.terminal().out()).show(follow, tail);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.timecoin.timenet.local.state.NetworkFiles;
 import io.timecoin.timenet.platform.ImageOverride;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.PauseNotice;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -220,6 +221,7 @@ public record LocalPlatform(
         Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
         kept.ifPresent(
                 image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
+        PauseNotice.of(known, applied).ifPresent(context.terminal()::printErr);
         TimeNetwork withImage =
                 kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
         TimeNetwork wanted =

@@ -1,6 +1,5 @@
 package io.timecoin.timenet.output;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.Terminal;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
@@ -11,13 +10,14 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Renders {@code timenet status}: a summary line, the masternode table, a rollout's progress, any unhealthy conditions
@@ -30,19 +30,38 @@ public record NetworkReport(
         String name, String displayState, TimeNetworkStatus status, Table masternodes) {
     /** Prints the report to standard output, fitted to the terminal if it is one. */
     public void print(Terminal terminal) {
-        terminal.printText(String.join("\n", lines(terminal.width())));
+        int width = terminal.width();
+        terminal.printText(String.join("\n", body(width)));
+        // Scripts cut the join string out of this line, so a pipe gets it without the launcher's
+        // path.
+        join(width).forEach(width == Table.UNLIMITED ? terminal::print : terminal::printText);
     }
 
     public List<String> lines() {
         return lines(Table.UNLIMITED);
     }
 
-    /** A script may parse a pipe, so only a terminal, which has a width, gets explanations within the lines. */
     List<String> lines(int width) {
+        return Stream.concat(body(width).stream(), join(width).stream()).toList();
+    }
+
+    /**
+     * Returns the report without the join string. A script may parse a pipe, so only a terminal, which has a width, gets
+     * explanations within the lines.
+     */
+    public List<String> body(int width) {
         HealthSummary health = new HealthSummary(status);
         List<String> lines = summary(health, width);
         addSection(lines, masternodes.lines(width));
         addSection(lines, StatusLines.rolloutProgress(status).stream().toList());
+        lines.addAll(notices());
+        health.chain().ifPresent(chain -> addChain(lines, chain, width));
+        return List.copyOf(lines);
+    }
+
+    /** Returns what needs attention, each section after an empty line. */
+    public List<String> notices() {
+        List<String> lines = new ArrayList<>();
         addSection(lines, StatusLines.unhealthyConditions(status));
         if (RolloutPause.isIdle(status)) {
             addSection(lines, List.of(RolloutPause.NOTICE));
@@ -54,15 +73,18 @@ public record NetworkReport(
                         .map(CollateralStatus::message)
                         .filter(Objects::nonNull)
                         .toList());
-        health.chain().ifPresent(chain -> addChain(lines, chain, width));
-        // On a screen, the three lines of the join string would follow the advice that matters.
-        if (width == Table.UNLIMITED || health.unhealthy(ConditionType.READY).isEmpty()) {
-            health.chain()
-                    .map(ChainStatus::join)
-                    .map("others can join with: timenet join "::concat)
-                    .ifPresent(line -> addSection(lines, List.of(line)));
-        }
         return List.copyOf(lines);
+    }
+
+    /** On a screen, the three lines of the join string would follow the advice that matters. */
+    private List<String> join(int width) {
+        HealthSummary health = new HealthSummary(status);
+        return health.chain()
+                .filter(_ ->
+                        width == Table.UNLIMITED || health.unhealthy(ConditionType.READY).isEmpty())
+                .map(ChainStatus::join)
+                .map(join -> List.of("", "others can join with: timenet join " + join))
+                .orElse(List.of());
     }
 
     private static void addChain(List<String> lines, ChainStatus chain, int width) {
@@ -70,8 +92,11 @@ public record NetworkReport(
         if (chain.seats() != null) {
             lines.addAll(new SeatReport(chain.seats(), chain.quorum()).lines(width));
         }
-        if (chain.rules() != null) {
-            addSection(lines, List.of(rules(chain.rules(), width)));
+        RulesStatus rules = chain.rules();
+        if (rules != null) {
+            addSection(
+                    lines,
+                    width == Table.UNLIMITED ? List.of(rules(rules)) : adviceOnRules(rules, chain));
         }
     }
 
@@ -82,7 +107,7 @@ public record NetworkReport(
         }
     }
 
-    private static String rules(RulesStatus rules, int width) {
+    private static String rules(RulesStatus rules) {
         String inForce = "rule set " + rules.inForce() + " is in force";
         if (rules.next() == null) {
             return inForce;
@@ -90,12 +115,23 @@ public record NetworkReport(
         String when =
                 rules.waitingFor().isEmpty()
                         ? "with a coming block"
-                        : "after a signal from "
-                                + String.join(", ", rules.waitingFor())
-                                + (width == Table.UNLIMITED
-                                        ? ""
-                                        : ", which each sends by itself if its version has those rules");
+                        : "after a signal from " + String.join(", ", rules.waitingFor());
         return "%s; rule set %d activates automatically %s".formatted(inForce, rules.next(), when);
+    }
+
+    /** A rule set activates without the owner, unless it waits for masternodes that other owners must upgrade. */
+    private static List<String> adviceOnRules(RulesStatus rules, ChainStatus chain) {
+        List<String> outdated =
+                chain.masternodes().stream()
+                        .filter(one -> !one.here() && one.outdated())
+                        .map(one -> "(%.8s)".formatted(one.nodeId()))
+                        .flatMap(id -> rules.waitingFor().stream().filter(one -> one.endsWith(id)))
+                        .toList();
+        return rules.next() == null || outdated.isEmpty()
+                ? List.of()
+                : List.of(
+                        "rule set %d waits for %s: ask their owners to upgrade"
+                                .formatted(rules.next(), MessageText.abbreviate(outdated)));
     }
 
     /** Renders the masternodes of other owners on this chain. */
@@ -149,23 +185,12 @@ public record NetworkReport(
     }
 
     private List<String> chain(ChainStatus chain, int width) {
-        String needed = width == Table.UNLIMITED ? "" : liveVoters(chain);
         return List.of(
                 "height " + chain.height(),
                 "hash " + ResourceText.shortHash(Optional.ofNullable(chain.headHash()).orElse("-")),
-                "quorum " + chain.quorum() + " of " + chain.members() + needed,
+                width == Table.UNLIMITED
+                        ? "quorum " + chain.quorum() + " of " + chain.members()
+                        : StatusLines.quorum(status, chain),
                 "missed slots " + chain.missedSlots());
-    }
-
-    /** The quorum is the requirement, but alone it reads as a count of those that run. */
-    private String liveVoters(ChainStatus chain) {
-        if (ConditionType.READY.findIn(status).filter(NetworkReport::isStale).isPresent()) {
-            return " needed";
-        }
-        return chain.live() < chain.members() ? " needed, " + chain.live() + " live" : "";
-    }
-
-    private static boolean isStale(Condition ready) {
-        return ConditionReason.DOWN.matches(ready) || ConditionReason.NOT_OBSERVED.matches(ready);
     }
 }

@@ -1,5 +1,6 @@
 package io.timecoin.timenet.output;
 
+import io.timecoin.cli.PrintedCommand;
 import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
@@ -7,6 +8,7 @@ import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.ConditionTitles;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.RolloutPause;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,13 +30,15 @@ import java.util.stream.Stream;
  *
  * @param displayState the network's state in one word
  * @param stopped the masternodes that were stopped with {@code timenet stop}
+ * @param hints completes the commands in a message
  */
 public record NetworkScreen(
         String name,
         String displayState,
         TimeNetworkStatus status,
         Instant now,
-        List<String> stopped) {
+        List<String> stopped,
+        UnaryOperator<String> hints) {
     private static final String BOLD = "\u001b[1m";
     private static final String YELLOW = "\u001b[33m";
     private static final String PLAIN = "\u001b[0m";
@@ -44,7 +49,7 @@ public record NetworkScreen(
     /** Returns the lines that fit on the screen; masternodes that do not fit are summarized as counts. */
     public List<String> lines(Screen.Size size, boolean colours) {
         HealthSummary health = new HealthSummary(status);
-        Page page = new Page(size.columns(), colours);
+        Page page = new Page(size.columns(), colours, hints, new ArrayList<>());
         page.add(BOLD, name, displayState + versions());
         health.chain().ifPresent(chain -> page.add("", "blocks", of(chain)));
         Optional.ofNullable(status.connections())
@@ -56,7 +61,10 @@ public record NetworkScreen(
         health.unhealthy().stream()
                 .filter(one -> !rolling || !ConditionType.ROLLOUT_COMPLETE.matches(one))
                 .filter(one -> said.add(one.getMessage()))
-                .forEach(one -> page.add(YELLOW, one.getType(), one.getMessage()));
+                .forEach(one -> page.add(YELLOW, ConditionTitles.of(one) + ":", one.getMessage()));
+        if (RolloutPause.isIdle(status)) {
+            page.add(YELLOW, "paused", RolloutPause.NOTICE);
+        }
         health.warnings().forEach(one -> page.add("", "warning", one.getMessage()));
         if (!status.members().isEmpty()) {
             page.lines.add("");
@@ -80,9 +88,12 @@ public record NetworkScreen(
                 Optional.ofNullable(chain.advancedAt())
                         .map(at -> ", the last %s ago".formatted(span(at)))
                         .orElse("");
-        return "height %d%s, quorum %d of %d, missed slots %d"
+        return "height %d%s, %s, missed slots %d"
                 .formatted(
-                        chain.height(), last, chain.quorum(), chain.members(), chain.missedSlots());
+                        chain.height(),
+                        last,
+                        StatusLines.quorum(status, chain),
+                        chain.missedSlots());
     }
 
     private static String of(ConnectionCounts counts) {
@@ -138,15 +149,13 @@ public record NetworkScreen(
     }
 
     /** Accumulates labelled lines, wrapping their text to the screen width. */
-    private record Page(int columns, boolean colours, List<String> lines) {
-        Page(int columns, boolean colours) {
-            this(columns, colours, new ArrayList<>());
-        }
+    private record Page(
+            int columns, boolean colours, UnaryOperator<String> hints, List<String> lines) {
 
         void add(String colour, String label, String content) {
             String line = label + " ".repeat(Math.max(1, INDENT - label.length()));
             boolean begun = false;
-            for (String word : content.split(" ", -1)) {
+            for (String word : pieces(hints.apply(content))) {
                 if (begun && line.length() + word.length() > columns) {
                     put(colour, line);
                     line = " ".repeat(INDENT);
@@ -155,6 +164,26 @@ public record NetworkScreen(
                 begun = true;
             }
             put(colour, line);
+        }
+
+        /** Splits a text between words, but not within a command that fits on a line, so that it can be pasted. */
+        private List<String> pieces(String text) {
+            List<PrintedCommand> commands =
+                    PrintedCommand.in(text).stream()
+                            .filter(one ->
+                                    one.end() - text.lastIndexOf(' ', one.start()) - 1
+                                            <= columns - INDENT)
+                            .toList();
+            List<String> pieces = new ArrayList<>();
+            int start = 0;
+            for (String word : text.split(" ", -1)) {
+                int at = start;
+                boolean continues =
+                        commands.stream().anyMatch(one -> one.start() < at && at < one.end());
+                pieces.add(continues ? pieces.removeLast() + " " + word : word);
+                start += word.length() + 1;
+            }
+            return pieces;
         }
 
         private void put(String colour, String line) {

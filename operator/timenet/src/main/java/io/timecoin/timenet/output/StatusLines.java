@@ -101,6 +101,32 @@ public final class StatusLines {
                 .orElse("");
     }
 
+    /** Describes the quorum. It is the requirement, but alone it reads as a count of those that run. */
+    static String quorum(TimeNetworkStatus status, ChainStatus chain) {
+        String quorum = "quorum %d of %d".formatted(chain.quorum(), chain.members());
+        if (isLiveCountStale(status)) {
+            return quorum + " needed";
+        }
+        return chain.live() < chain.members()
+                ? quorum + " needed, " + chain.live() + " live"
+                : quorum;
+    }
+
+    /** The chain's figures are the last ones that a node has reported. */
+    private static boolean isLiveCountStale(TimeNetworkStatus status) {
+        boolean noneIsLive =
+                Optional.ofNullable(status.masternodes())
+                        .filter(counts -> counts.live() == 0)
+                        .isPresent();
+        return ConditionType.READY
+                .findIn(status)
+                .filter(ready ->
+                        ConditionReason.DOWN.matches(ready)
+                                || ConditionReason.NOT_OBSERVED.matches(ready)
+                                || (noneIsLive && !ConditionStatus.TRUE.matches(ready)))
+                .isPresent();
+    }
+
     /** Describes why the rollout failed. */
     public static String failure(TimeNetworkStatus status) {
         return ConditionType.ROLLOUT_COMPLETE

@@ -46,23 +46,40 @@ public final class ManifestLoader {
      * @throws CommandException listing every problem with its field path
      */
     public TimeNetwork read(Path file, Consumer<String> notices) {
-        List<JsonNode> objects = objects(file);
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString(), notices);
+        } catch (NoSuchFileException e) {
+            throw CommandException.badInput("there is no file " + file);
+        } catch (AccessDeniedException e) {
+            throw CommandException.badInput("no permission to read " + file);
+        } catch (IOException e) {
+            throw unreadable(file.toString(), e);
+        }
+    }
+
+    /**
+     * Like {@link #read(Path, Consumer)}, for a stream, which stays open.
+     *
+     * @param source names the stream in messages
+     */
+    public TimeNetwork read(InputStream in, String source, Consumer<String> notices) {
+        List<JsonNode> objects = objects(in, source);
         List<JsonNode> networks =
                 objects.size() == 1
                         ? objects
                         : objects.stream().filter(object -> kind(object).equals(KIND)).toList();
         if (networks.size() != 1) {
             throw CommandException.badInput(
-                    file
+                    source
                             + (objects.isEmpty() ? " is empty" : " holds " + names(objects))
                             + ": it must hold one "
                             + KIND);
         }
         convertGenesisTimeToUtc(networks.getFirst(), notices);
-        TimeNetwork network = accepted(file.toString(), CHECKER.check(networks.getFirst()));
+        TimeNetwork network = accepted(source, CHECKER.check(networks.getFirst()));
         List<String> mistyped = SpecAddresses.problems(network.getSpec());
         if (!mistyped.isEmpty()) {
-            throw CommandException.refused(file.toString(), mistyped);
+            throw CommandException.refused(source, mistyped);
         }
         TimeSpan interval = network.getSpec().chain().blockInterval();
         if (interval.duration().toMillisPart() != 0) {
@@ -77,7 +94,7 @@ public final class ManifestLoader {
             notices.accept(
                     names(others)
                             + " of "
-                            + file
+                            + source
                             + " is ignored: timenet applies the "
                             + KIND
                             + " only; kubectl apply -f applies all objects");
@@ -109,13 +126,13 @@ public final class ManifestLoader {
         }
     }
 
-    private static List<JsonNode> objects(Path file) {
+    private static List<JsonNode> objects(InputStream in, String source) {
         try {
-            return YamlText.read(text(file), YamlText.Values.TYPES).stream()
+            return YamlText.read(text(in, source), YamlText.Values.TYPES).stream()
                     .flatMap(ManifestLoader::members)
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(file + ": " + e.getMessage());
+            throw CommandException.badInput(source + ": " + e.getMessage());
         }
     }
 
@@ -235,21 +252,21 @@ public final class ManifestLoader {
         return accepted("spec.deregistered", CHECKER.checkUpdate(network, tree));
     }
 
-    private static String text(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+    private static String text(InputStream in, String source) {
+        try {
             byte[] content = in.readNBytes(MAX_SIZE + 1);
             if (content.length > MAX_SIZE) {
                 throw CommandException.badInput(
-                        file + ": more than the allowed " + MAX_SIZE + " bytes");
+                        source + ": more than the allowed " + MAX_SIZE + " bytes");
             }
             return TextDecoder.decode(content);
-        } catch (NoSuchFileException e) {
-            throw CommandException.badInput("there is no file " + file);
-        } catch (AccessDeniedException e) {
-            throw CommandException.badInput("no permission to read " + file);
         } catch (IOException e) {
-            throw CommandException.badInput(file + " cannot be read: " + e.getMessage());
+            throw unreadable(source, e);
         }
+    }
+
+    private static CommandException unreadable(String source, IOException cause) {
+        return CommandException.badInput(source + " cannot be read: " + cause.getMessage());
     }
 
     private static TimeNetwork accepted(String source, CheckResult result) {

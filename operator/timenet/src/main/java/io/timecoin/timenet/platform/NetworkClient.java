@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The client through which commands read and change one network, on any platform. */
 public interface NetworkClient {
@@ -102,6 +103,9 @@ public interface NetworkClient {
     /** Makes an image available on the network's platform, building it if possible. */
     void require(ImageReference image);
 
+    /** Refuses an image that {@link #require} is known to fail for, without building or loading anything. */
+    void requireObtainable(ImageReference image);
+
     /** Whether an image is known to be missing on the network's platform. */
     boolean lacks(ImageReference image);
 
@@ -123,8 +127,10 @@ public interface NetworkClient {
      * Prints a masternode's log.
      *
      * @param follow whether to keep printing new lines until the command is interrupted
+     * @param tail how many of the last lines to begin with; empty for all
      */
-    void showLog(String masternode, boolean follow) throws IOException, InterruptedException;
+    void showLog(String masternode, boolean follow, OptionalInt tail)
+            throws IOException, InterruptedException;
 
     /** Returns the source of the entries of {@code timenet report}. */
     ReportSource reportSource();

@@ -57,8 +57,11 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
                         .formatted(gap.survivors(), gap.voters(), gap.set(), gap.needed());
     }
 
-    List<String> lines() {
+    List<String> lines(StoppedVoters stopped) {
         List<String> lines = new ArrayList<>();
+        stopped.advice()
+                .ifPresent(advice ->
+                        lines.addAll(List.of(advice, "A recovery would treat them as lost:", "")));
         lines.add(row("Survivors", Voter.labels(survivors())));
         lines.add(row("Lost", lost.isEmpty() ? "none" : Voter.labels(lost)));
         lines.add(row("Kept", kept()));

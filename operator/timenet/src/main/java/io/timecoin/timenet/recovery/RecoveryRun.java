@@ -87,7 +87,9 @@ public record RecoveryRun(
             }
             lost = lost(voters, nodes.call(voters.own().getFirst(), Calls.genesis()));
             requireSafe(new RecoveryAssessment(voters, lost, Optional.empty()));
-            confirm("Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
+            confirm(
+                    voters,
+                    "Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
         }
         terminal.onInterrupt(
                 "the upgrade of the survivors may continue in the background; " + NOT_BEGUN);
@@ -111,15 +113,16 @@ public record RecoveryRun(
                         ? preview(nodes, genesis, counted.survivors(), exchange)
                         : Optional.empty();
         RecoveryAssessment assessment = counted.with(plan);
-        terminal.printText(String.join("\n", assessment.lines()));
+        terminal.printText(String.join("\n", assessment.lines(stopped(voters))));
         if (options.dryRun()) {
             terminal.printText(
                     "\nNothing was changed. To recover, repeat the command without --dry-run"
                             + flags(assessment));
+            stopped(voters).advice().ifPresent(terminal::printErr);
             return;
         }
         requireSafe(assessment);
-        confirm("Recover the chain?");
+        confirm(voters, "Recover the chain?");
         try {
             declareAndSign(nodes, genesis, assessment, exchange);
         } catch (CommandException e) {
@@ -179,6 +182,7 @@ public record RecoveryRun(
         if (options.dryRun() && !silent.isEmpty()) {
             return silent;
         }
+        stopped(voters).advice().ifPresent(terminal::printErr);
         throw CommandException.badInput(
                 "name the voters that are gone for good with --lost; "
                         + (silent.isEmpty()
@@ -198,7 +202,7 @@ public record RecoveryRun(
                 }
                 Optional<String> upgrade =
                         options.image().map("The survivors are upgraded to %s first."::formatted);
-                terminal.print(upgrade.orElse(problem) + "\n");
+                terminal.printText(upgrade.orElse(problem) + "\n");
                 return false;
             }
         }
@@ -251,7 +255,13 @@ public record RecoveryRun(
         }
     }
 
-    private void confirm(String question) throws IOException {
+    private StoppedVoters stopped(Voters voters) {
+        return new StoppedVoters(
+                target.stoppedAmong(names(voters.withReachability(Voter.Reachability.SILENT))));
+    }
+
+    private void confirm(Voters voters, String question) throws IOException {
+        stopped(voters).advice().ifPresent(terminal::printErr);
         if (!options.confirmed() && !(terminal.isInputTyped() && terminal.confirm(question))) {
             throw CommandException.badInput("not confirmed: answer yes, or add --yes");
         }

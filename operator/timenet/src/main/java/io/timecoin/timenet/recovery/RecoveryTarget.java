@@ -14,6 +14,13 @@ public interface RecoveryTarget {
     RunningNodes nodes();
 
     /**
+     * Returns the names of those voters that the owner has stopped with {@code timenet stop}.
+     *
+     * @param voters the names of voters by node ID
+     */
+    List<String> stoppedAmong(Map<NodeId, String> voters);
+
+    /**
      * Upgrades the surviving nodes to an image, and waits until they run it.
      *
      * @param lost the names of the lost voters by node ID

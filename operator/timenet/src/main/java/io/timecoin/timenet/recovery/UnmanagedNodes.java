@@ -22,6 +22,11 @@ public record UnmanagedNodes(List<NodeAccess> access) implements RecoveryTarget 
     }
 
     @Override
+    public List<String> stoppedAmong(Map<NodeId, String> voters) {
+        return List.of();
+    }
+
+    @Override
     public void upgrade(String image, Map<NodeId, String> lost) {
         throw CommandException.badInput(
                 "--image is for a TimeNetwork: upgrade the package of hand-run nodes yourself");

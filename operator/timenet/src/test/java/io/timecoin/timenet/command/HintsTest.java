@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.cli.PrintedCommand;
+import io.timecoin.cli.ProgramPaths;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.output.NetworkHints;
 import io.timecoin.timenet.output.StatusLines;
@@ -89,6 +90,36 @@ class HintsTest {
                                         "the masternode's owner finds",
                                         "stopped by timenet stop")
                                 .anyMatch(text::contains));
+    }
+
+    @Test
+    void everyCommandGetsThePathOfTheLauncher() {
+        ProgramPaths checkout = new ProgramPaths("./timenet", "./time-cli");
+
+        assertThat(TimenetCommand.HELP.commands())
+                .allSatisfy(name ->
+                        assertThat(checkout.apply("timenet " + name))
+                                .isEqualTo("./timenet " + name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "upgrade",
+                "status joined",
+                "plan -n joined ~/missing.yaml",
+                "stauts",
+                "--help"
+            })
+    void inACheckoutWhatACommandSuggestsBeginsWithItsPath(String line, @TempDir Path folder)
+            throws IOException {
+        TwoNetworks checkout = new TwoNetworks(folder, new ProgramPaths("./timenet", "./time-cli"));
+
+        checkout.run(line);
+
+        assertThat(checkout.output())
+                .contains("./timenet ")
+                .doesNotContainPattern("(?<!/|Usage: )timenet [a-z-]");
     }
 
     @Test

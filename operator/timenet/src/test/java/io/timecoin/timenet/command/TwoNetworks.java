@@ -1,5 +1,7 @@
 package io.timecoin.timenet.command;
 
+import io.timecoin.cli.Guidance;
+import io.timecoin.cli.ProgramPaths;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
@@ -11,8 +13,10 @@ import io.timecoin.timenet.local.state.NodeProvisioner;
 import io.timecoin.timenet.state.FreePorts;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,6 +35,10 @@ final class TwoNetworks {
     private final Path home;
 
     TwoNetworks(Path home) throws IOException {
+        this(home, ProgramPaths.IN_PATH);
+    }
+
+    TwoNetworks(Path home, ProgramPaths programs) throws IOException {
         this.home = home;
         PrintStream stream = new PrintStream(written, true, StandardCharsets.UTF_8);
         context =
@@ -39,7 +47,14 @@ final class TwoNetworks {
                         Path.of("java"),
                         Optional.empty(),
                         Clock.systemUTC(),
-                        new Terminal(stream, stream, false));
+                        new Terminal(
+                                stream,
+                                stream,
+                                false,
+                                input(),
+                                Terminal.Capabilities.NONE,
+                                Optional.empty(),
+                                new Guidance(programs)));
         PortBlock ports = FreePorts.block();
         for (String name : List.of("joined", "testnet")) {
             TimeNetwork wanted = TestNetworks.withImage("time-node:1.0.0");
@@ -47,6 +62,11 @@ final class TwoNetworks {
             new NodeProvisioner(network(name), ports).prepare(wanted);
             network(name).setDesired(wanted);
         }
+    }
+
+    /** Standard input has the manifest of both networks. */
+    private static InputStream input() {
+        return new ByteArrayInputStream(TestNetworks.YAML.getBytes(StandardCharsets.UTF_8));
     }
 
     NetworkFolder network(String name) {

@@ -44,6 +44,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,7 +167,7 @@ class LocalNetworkTest {
         NodeProcesses.kill(gold);
         NodeProcesses.stopAndWait(gold, Instant.now());
         Files.delete(gold.log());
-        assertThatThrownBy(() -> network.showLog("gold-0", false))
+        assertThatThrownBy(() -> network.showLog("gold-0", false, OptionalInt.empty()))
                 .hasMessageEndingWith(
                         "was moved or deleted; gold-0 begins a new one at its next start");
     }

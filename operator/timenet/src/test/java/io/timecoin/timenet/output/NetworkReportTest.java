@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.cli.Table;
+import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -55,8 +56,23 @@ class NetworkReportTest {
         assertThat(lines(TimeNetworkStatus.builder().chain(chain).build()))
                 .endsWith(
                         "rule set 1 is in force; rule set 2 activates automatically after a signal from gold-0");
-        assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()).getLast())
-                .endsWith("gold-0, which each sends by itself if its version has those rules");
+        assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()))
+                .noneMatch(line -> line.contains("rule set"));
+    }
+
+    @Test
+    void aRuleSetThatWaitsForAnotherOwnersUpgradeIsShownOnATerminal() {
+        List<ChainMemberStatus> others = List.of(other("a", true), other("b", false));
+        ChainStatus chain =
+                ChainStatus.ofHead(4, null, null, null, 4, 3, null, 0)
+                        .withMasternodes(
+                                4,
+                                2,
+                                others,
+                                new RulesStatus(1, 2, List.of("a (aaaaaaaa)", "b (bbbbbbbb)")));
+
+        assertThat(onTerminal(TimeNetworkStatus.builder().chain(chain).build()))
+                .endsWith("rule set 2 waits for a (aaaaaaaa): ask their owners to upgrade");
     }
 
     @Test
@@ -93,5 +109,9 @@ class NetworkReportTest {
                 .withReason(reason)
                 .withMessage(message)
                 .build();
+    }
+
+    private static ChainMemberStatus other(String name, boolean isOutdated) {
+        return new ChainMemberStatus(name.repeat(64), name, false, true, "1.0.0", isOutdated, null);
     }
 }

@@ -2,7 +2,9 @@ package io.timecoin.timenet.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.timecoin.cli.ProgramPaths;
 import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
@@ -13,6 +15,7 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.status.RolloutPause;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -97,8 +100,9 @@ class NetworkScreenTest {
         assertThat(lines(status, new Screen.Size(24, 30)))
                 .containsExactly(
                         "testnet    RollingOut",
-                        "Ready      it is down; timenet",
-                        "           up brings it up");
+                        "Not ready: it is down;",
+                        "           timenet up brings",
+                        "           it up");
     }
 
     @ParameterizedTest
@@ -108,13 +112,17 @@ class NetworkScreenTest {
                 ChainStatus.ofHead(120, null, null, NOW.minusSeconds(seconds), 4, 3, null, 0);
         TimeNetworkStatus status = TimeNetworkStatus.builder().chain(chain).build();
 
-        assertThat(lines(status, USUAL)).last().asString().contains("last " + expected + " ago");
+        assertThat(lines(status, USUAL))
+                .element(1)
+                .asString()
+                .contains("last " + expected + " ago");
     }
 
     @Test
     void coloursChangeNoWord() {
         NetworkScreen screen =
-                new NetworkScreen("testnet", "RollingOut", rollingOut(4), NOW, List.of());
+                new NetworkScreen(
+                        "testnet", "RollingOut", rollingOut(4), NOW, List.of(), text -> text);
 
         List<String> coloured = screen.lines(USUAL, true);
 
@@ -123,8 +131,79 @@ class NetworkScreenTest {
                 .isEqualTo(screen.lines(USUAL, false));
     }
 
+    @Test
+    void nothingOfAHaltedChainReadsAsHealthy() {
+        TimeNetworkStatus status =
+                TimeNetworkStatus.builder()
+                        .chain(chain(2))
+                        .conditions(
+                                List.of(
+                                        condition("Ready", "False", "2 of 4 live"),
+                                        condition("BlocksAdvancing", "False", "height 120"),
+                                        condition("PaymentsFinal", "False", "no quorum")))
+                        .build();
+
+        assertThat(lines(status, new Screen.Size(24, 100)))
+                .endsWith(
+                        "blocks     height 120, the last 4 s ago, quorum 3 of 4 needed, 2 live, missed slots 0",
+                        "Not ready: 2 of 4 live",
+                        "No new blocks: height 120",
+                        "No final payments: no quorum");
+    }
+
+    @Test
+    void voterCountsFromBeforeAllMasternodesStoppedAreNotShown() {
+        TimeNetworkStatus status =
+                TimeNetworkStatus.builder()
+                        .chain(chain(4))
+                        .masternodes(new MasternodeCounts(4, 0, 0, 0, 0, null))
+                        .conditions(List.of(condition("Ready", "False", "0 of 4 live")))
+                        .build();
+
+        assertThat(lines(status, USUAL).get(1)).contains("quorum 3 of 4 needed, missed");
+    }
+
+    @Test
+    void aPauseWithoutARolloutIsShownWithACommandForThisShell() {
+        TimeNetworkStatus status =
+                TimeNetworkStatus.builder()
+                        .conditions(
+                                List.of(
+                                        condition(
+                                                "RolloutComplete",
+                                                "True",
+                                                "node:1; " + RolloutPause.NOTICE)))
+                        .build();
+        ProgramPaths checkout = new ProgramPaths("./timenet", "./time-cli");
+
+        assertThat(
+                        new NetworkScreen(
+                                        "testnet",
+                                        "Running",
+                                        status,
+                                        NOW,
+                                        List.of(),
+                                        checkout::apply)
+                                .lines(USUAL, false))
+                .anyMatch(line -> line.contains("run ./timenet resume"));
+    }
+
+    private static ChainStatus chain(int live) {
+        return ChainStatus.ofHead(120, null, null, NOW.minusSeconds(4), 4, 3, null, 0)
+                .withMasternodes(live, 0, List.of(), null);
+    }
+
+    private static Condition condition(String type, String status, String message) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason("Any")
+                .withMessage(message)
+                .build();
+    }
+
     private static List<String> lines(TimeNetworkStatus status, Screen.Size size) {
-        return new NetworkScreen("testnet", "RollingOut", status, NOW, List.of())
+        return new NetworkScreen("testnet", "RollingOut", status, NOW, List.of(), text -> text)
                 .lines(size, false);
     }
 
@@ -138,7 +217,7 @@ class NetworkScreenTest {
                 .connections(
                         new ConnectionCounts(
                                 pairs, pairs - 1, 0, null, List.of("node-0 with node-2")))
-                .chain(ChainStatus.ofHead(120, null, null, NOW.minusSeconds(4), 4, 3, null, 0))
+                .chain(chain(4))
                 .rollout(
                         RolloutStatus.builder(
                                         "new",

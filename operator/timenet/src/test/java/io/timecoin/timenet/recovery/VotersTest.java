@@ -83,4 +83,18 @@ class VotersTest {
                                 .shortfalls())
                 .isEmpty();
     }
+
+    @Test
+    void votersThatWereOnlyStoppedAreNamedBeforeTheyAreListedAsLost() {
+        RecoveryAssessment assessment =
+                new RecoveryAssessment(
+                        voters,
+                        voters.withReachability(Voter.Reachability.SILENT),
+                        Optional.empty());
+
+        assertThat(assessment.lines(new StoppedVoters(List.of("gold-0", "free-0"))).getFirst())
+                .contains("not lost", "timenet start gold-0 free-0");
+        assertThat(assessment.lines(new StoppedVoters(List.of())).getFirst())
+                .startsWith("Survivors:");
+    }
 }

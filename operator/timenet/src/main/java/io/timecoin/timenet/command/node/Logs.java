@@ -1,10 +1,12 @@
 package io.timecoin.timenet.command.node;
 
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -12,6 +14,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code timenet logs}, which prints a masternode's log. */
 @Command(name = "logs", description = "Shows the log of a masternode.")
 public final class Logs extends NetworkCommand {
+    private static final int ALL_LINES = -1;
 
     @Parameters(paramLabel = "NODE", description = "Name of the masternode, such as gold-0.")
     private String node = "";
@@ -21,13 +24,26 @@ public final class Logs extends NetworkCommand {
             description = "Follow the log.")
     private boolean follow;
 
+    @Option(
+            names = "--tail",
+            paramLabel = "LINES",
+            description = "Begin with this many of the last lines. Default: -1, for all.")
+    private int tail = ALL_LINES;
+
     public Logs(CliContext context) {
         super(context);
     }
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
-        platform.network(network.name()).showLog(node, follow);
+        if (tail < ALL_LINES) {
+            throw CommandException.badInput("--tail: 0 or more, or -1 for all lines, not " + tail);
+        }
+        platform.network(network.name())
+                .showLog(
+                        node,
+                        follow,
+                        tail == ALL_LINES ? OptionalInt.empty() : OptionalInt.of(tail));
         return ExitCode.OK.number();
     }
 }

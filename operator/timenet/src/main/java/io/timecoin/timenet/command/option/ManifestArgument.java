@@ -1,6 +1,7 @@
 package io.timecoin.timenet.command.option;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.Masternodes;
@@ -13,11 +14,13 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code FILE} argument, which names a TimeNetwork manifest. */
 public final class ManifestArgument {
+    private static final Path STANDARD_INPUT = Path.of("-");
+
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
             description =
-                    "A TimeNetwork manifest. Default for a network that does not exist yet: manifests/networks/testnet.yaml.")
+                    "A TimeNetwork manifest, or - for standard input. Default for a network that does not exist yet: manifests/networks/testnet.yaml.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -42,14 +45,25 @@ public final class ManifestArgument {
                                 .orElseThrow(() -> CommandException.badInput("name a FILE")));
     }
 
+    /** Names the manifest in messages. */
+    public String source(CliContext context) {
+        Path path = path(context);
+        return path.equals(STANDARD_INPUT) ? "standard input" : path.toString();
+    }
+
     /**
      * Reads and validates the manifest.
      *
      * @param name overrides the network name in the manifest
      */
     public TimeNetwork read(CliContext context, Optional<String> name) {
+        Terminal terminal = context.terminal();
+        Path path = path(context);
         TimeNetwork applied =
-                new ManifestLoader().read(path(context), context.terminal()::printErr);
+                path.equals(STANDARD_INPUT)
+                        ? new ManifestLoader()
+                                .read(terminal.in(), source(context), terminal::printErr)
+                        : new ManifestLoader().read(path, terminal::printErr);
         name.ifPresent(applied.getMetadata()::setName);
         return withSizeConfirmed(applied);
     }

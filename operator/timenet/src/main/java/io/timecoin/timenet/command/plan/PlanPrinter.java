@@ -11,21 +11,31 @@ import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Computes and prints the plan for {@code timenet plan} and {@code timenet up --dry-run}. */
+/** Computes and prints the plan for {@code timenet plan}, and for {@code --dry-run} of other commands. */
 public record PlanPrinter(CliContext context, Format format) {
     /** The exit code of a plan with changes, following the convention of other planning tools. */
     static final int CHANGES = 2;
 
     /** Prints the plan and returns the exit code. */
     public int show(Platform platform, ManifestArgument file, Optional<String> name) {
+        return show("timenet up", () -> propose(platform, file, name));
+    }
+
+    /**
+     * Prints the plan of a change, or why it is refused, and returns the exit code.
+     *
+     * @param command the command that would make the change
+     */
+    public int show(String command, Supplier<ProposedChange> proposal) {
         ProposedChange change;
         try {
-            change = propose(platform, file, name);
+            change = proposal.get();
         } catch (CommandException refusal) {
-            return refuse(refusal);
+            return refuse(command, refusal);
         }
-        print(PlanReport.of(change));
+        print(command, PlanReport.of(change));
         // Scripts treat CHANGES as success and read the plan.
         if (context.terminal().outFailed()) {
             return ExitCode.OUTPUT_LOST.number();
@@ -37,23 +47,26 @@ public record PlanPrinter(CliContext context, Format format) {
             Platform platform, ManifestArgument file, Optional<String> name) {
         Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : platform.find(name);
         if (known.isEmpty()) {
-            return platform.propose(file.read(context, name), file.path(context).toString());
+            return platform.propose(file.read(context, name), file.source(context));
         }
         TimeNetwork desired = known.get().desired();
         return ProposedChange.of(Optional.of(desired), desired, known.get().forecast(desired));
     }
 
     /** Maps invalid input to exit code 1, because 2 means that there are changes. */
-    private int refuse(CommandException refusal) {
-        print(PlanReport.refused(refusal.reasons()));
+    private int refuse(String command, CommandException refusal) {
+        print(command, PlanReport.refused(refusal.reasons()));
         return refusal.exitCode() == ExitCode.BAD_INPUT
                 ? ExitCode.FAILED.number()
                 : refusal.exitCode().number();
     }
 
-    private void print(PlanReport report) {
+    private void print(String command, PlanReport report) {
         switch (format) {
-            case TEXT -> report.lines().forEach(context.terminal()::print);
+            case TEXT ->
+                    report.lines(command).stream()
+                            .map(context.terminal()::withHints)
+                            .forEach(context.terminal()::print);
             case JSON -> context.terminal().print(StateFiles.toJson(report));
         }
     }

@@ -109,11 +109,11 @@ public record PlanReport(
         return TimeSpan.ofSeconds(Math.max(1, estimate.time().toSeconds()));
     }
 
-    /** Returns the report as human-readable lines. */
-    public List<String> lines() {
+    /** Returns the report as human-readable lines, for the command that would make the change. */
+    public List<String> lines(String command) {
         if (!refused.isEmpty()) {
             List<String> lines =
-                    new ArrayList<>(List.of("refused; timenet up would change nothing:"));
+                    new ArrayList<>(List.of("refused; " + command + " would change nothing:"));
             refused.forEach(reason -> lines.add("  " + reason));
             return lines;
         }

@@ -25,7 +25,7 @@ abstract class RolloutCommand extends NetworkCommand {
     @Option(
             names = {"-o", "--output"},
             description = "text, or json for the result; progress then goes to standard error.")
-    private Format format = Format.TEXT;
+    Format format = Format.TEXT;
 
     RolloutCommand(CliContext context) {
         super(context);

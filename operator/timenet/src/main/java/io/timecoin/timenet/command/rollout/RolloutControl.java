@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.reconcile.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.command.watch.Outcome;
+import io.timecoin.timenet.command.watch.ResultPrinter;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
@@ -111,10 +112,9 @@ record RolloutControl(CliContext context, NetworkClient network, WaitLimit limit
         long from = new HealthSummary(before).height();
         long to = new HealthSummary(now).height();
         long missed = now.history().isEmpty() ? 0 : now.history().getFirst().missedSlots();
-        context.terminal()
-                .printText(
+        new ResultPrinter(context.terminal(), network)
+                .rolledOut(
                         "all masternodes run %s; heights %d to %d, missed slots in this rollout: %d"
                                 .formatted(now.image(), from, to, missed));
-        network.report().print(context.terminal());
     }
 }

@@ -5,10 +5,13 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.reconcile.KnownRules;
+import io.timecoin.timenet.command.plan.PlanPrinter;
 import io.timecoin.timenet.command.watch.Outcome;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.platform.ProposedChange;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -34,17 +37,44 @@ public final class Upgrade extends RolloutCommand {
             description = "The image, in place of --image.")
     private Optional<String> argument = Optional.empty();
 
+    @Option(
+            names = "--dry-run",
+            description = "Preview the change like timenet plan, with its exit codes.")
+    private boolean dryRun;
+
     public Upgrade(CliContext context) {
         super(context);
     }
 
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
+        if (dryRun) {
+            return new PlanPrinter(context, format)
+                    .show("timenet upgrade", () -> propose(platform));
+        }
+        requireOneImage();
+        return super.run(platform);
+    }
+
+    private ProposedChange propose(Platform platform) {
+        requireOneImage();
+        String image = option.or(() -> argument).orElseThrow();
+        NetworkClient running = platform.network(network.name());
+        TimeNetwork known = running.desired();
+        TimeNetwork wanted = new ManifestLoader().withImage(known, image);
+        running.requireObtainable(ImageReference.parse(image));
+        Optional<String> refusal = KnownRules.refusal(running.status(), image);
+        if (refusal.isPresent()) {
+            throw CommandException.failed(refusal.get());
+        }
+        return ProposedChange.of(Optional.of(known), wanted, running.forecast(wanted));
+    }
+
+    private void requireOneImage() {
         if (option.isPresent() == argument.isPresent()) {
             throw CommandException.badInput(
                     "name one image, as in timenet upgrade NAME:TAG; timenet image ls lists those that are built");
         }
-        return super.run(platform);
     }
 
     @Override

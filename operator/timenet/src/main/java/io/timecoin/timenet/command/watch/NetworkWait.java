@@ -107,10 +107,8 @@ public final class NetworkWait {
         }
         switch (outcome) {
             case Outcome.Done _ -> onSuccess.run();
-            case Outcome.Held held -> {
-                context.terminal().printErr(held.reason());
-                printOverview();
-            }
+            case Outcome.Held held ->
+                    new ResultPrinter(context.terminal(), network).held(held.reason());
             case Outcome.Failed failed -> throw CommandException.failed(failed.reason());
             case Outcome.Superseded other ->
                     throw new CommandException(
@@ -155,12 +153,6 @@ public final class NetworkWait {
                 && (rollout.abortedAt() != null
                         || AbortAnnotation.isPending(
                                 rollout, desired.getMetadata().getAnnotations()));
-    }
-
-    public void printOverview() {
-        network.report().print(context.terminal());
-        context.terminal().print("");
-        context.terminal().printText(network.hint());
     }
 
     private Outcome pollUntilDone(WaitLimit limit, String notice) throws InterruptedException {

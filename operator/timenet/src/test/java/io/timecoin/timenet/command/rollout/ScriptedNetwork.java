@@ -45,14 +45,15 @@ final class ScriptedNetwork implements InvocationHandler {
             case "unmanagedReason" -> Optional.empty();
             case "stoppedNodes" -> List.of();
             case "started", "masternodes" -> 4L;
-            case "arguments", "hint" -> "";
+            case "arguments" -> "";
+            case "hint" -> "inspect with: timenet status";
             case "table" -> new Table(List.of("NAME"), List.of());
             case "setPaused" -> {
                 // The first state is the one before the write.
                 polls = 2;
                 yield null;
             }
-            case "require", "change", "annotate" -> null;
+            case "require", "requireObtainable", "change", "annotate" -> null;
             default -> throw new UnsupportedOperationException(method.getName());
         };
     }
