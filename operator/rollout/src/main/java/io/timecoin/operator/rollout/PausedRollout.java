@@ -5,7 +5,7 @@ import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.util.Optional;
 
 /**
@@ -29,7 +29,7 @@ final class PausedRollout {
         }
         return mustNotStop
                 ? hold(context, LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
-                : hold(context, RolloutPause.END, false);
+                : hold(context, PauseText.END, false);
     }
 
     /** Keeps a due rollout from beginning while the window is closed. */

@@ -21,7 +21,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ final class Scaling {
             return Optional.of(PausedRollout.LASTING_COPY);
         }
         if (context.isPaused()) {
-            return Optional.of(RolloutPause.END);
+            return Optional.of(PauseText.END);
         }
         if (isRolloutPending(context) && !RemovalPrecedence.isPending(context)) {
             return Optional.of("the rollout to end");

@@ -14,6 +14,7 @@ import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,7 @@ final class StatusEvents {
             return Optional.of(
                     new RolloutEvent(
                             EventReason.ROLLOUT_SUSPENDED,
-                            "the rollout is paused on request; to resume it, "
-                                    + RolloutPause.ADVICE));
+                            "the rollout is paused on request; to resume it, " + PauseText.ADVICE));
         }
         return RolloutPause.isManual(previous) && !context.input().spec().rollout().paused()
                 ? Optional.of(new RolloutEvent(EventReason.ROLLOUT_RESUMED, "the pause has ended"))

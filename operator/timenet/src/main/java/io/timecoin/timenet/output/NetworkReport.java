@@ -13,6 +13,7 @@ import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +65,7 @@ public record NetworkReport(
         List<String> lines = new ArrayList<>();
         addSection(lines, StatusLines.unhealthyConditions(status));
         if (RolloutPause.isIdle(status)) {
-            addSection(lines, List.of(RolloutPause.NOTICE));
+            addSection(lines, List.of(PauseText.NOTICE));
         }
         addSection(lines, StatusLines.warnings(status).stream().map("warning: "::concat).toList());
         addSection(

@@ -13,6 +13,7 @@ import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public record NetworkScreen(
                 .filter(one -> said.add(one.getMessage()))
                 .forEach(one -> page.add(YELLOW, ConditionTitles.of(one) + ":", one.getMessage()));
         if (RolloutPause.isIdle(status)) {
-            page.add(YELLOW, "paused", RolloutPause.NOTICE);
+            page.add(YELLOW, "paused", PauseText.NOTICE);
         }
         health.warnings().forEach(one -> page.add("", "warning", one.getMessage()));
         if (!status.members().isEmpty()) {
@@ -121,7 +122,7 @@ public record NetworkScreen(
         // While paused, its gates are not checked and its time does not run. An abort goes on.
         if (status.phase() == Phase.PAUSED && rollout.abortedAt() == null) {
             page.add(YELLOW, "rollout", "%s, paused at %s%s".formatted(image, summary, wave));
-            page.add("", "to resume", RolloutPause.ADVICE);
+            page.add("", "to resume", PauseText.ADVICE);
             return;
         }
         page.add(

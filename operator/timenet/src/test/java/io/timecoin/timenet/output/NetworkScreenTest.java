@@ -15,7 +15,7 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -172,7 +172,7 @@ class NetworkScreenTest {
                                         condition(
                                                 "RolloutComplete",
                                                 "True",
-                                                "node:1; " + RolloutPause.NOTICE)))
+                                                "node:1; " + PauseText.NOTICE)))
                         .build();
         ProgramPaths checkout = new ProgramPaths("./timenet", "./time-cli");
 

@@ -10,8 +10,8 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
-import io.timecoin.operator.rollout.status.RolloutPause;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public final class DeregistrationChecks {
             return Optional.of("the network is hibernated; set spec.hibernated to false");
         }
         if (input.spec().rollout().paused()) {
-            return Optional.of("a pause blocks all changes; " + RolloutPause.ADVICE);
+            return Optional.of("a pause blocks all changes; " + PauseText.ADVICE);
         }
         if (input.isHalted() || network.lacksQuorum()) {
             return Optional.of("the chain is halted, " + QuorumBudget.describe(network));

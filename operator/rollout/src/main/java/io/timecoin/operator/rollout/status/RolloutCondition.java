@@ -12,6 +12,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
 import java.util.Objects;
@@ -65,9 +66,7 @@ final class RolloutCondition {
         }
         if (context.isRolloutDue()) {
             String plan =
-                    MessageText.count(wait.plan().size(), "wave")
-                            + " waiting for "
-                            + RolloutPause.END;
+                    MessageText.count(wait.plan().size(), "wave") + " waiting for " + PauseText.END;
             return no(type, ConditionReason.PAUSED, plan);
         }
         return yes(
@@ -78,7 +77,7 @@ final class RolloutCondition {
 
     /** A pause outlasts the rollout that it was meant for, and would hold the next one. */
     private static String idlePause(ReconcileContext context) {
-        return context.isPaused() ? "; " + RolloutPause.NOTICE : "";
+        return context.isPaused() ? "; " + PauseText.NOTICE : "";
     }
 
     private static ConditionReason reason(RolloutStatus rollout, WaitReason waitReason) {
@@ -112,7 +111,7 @@ final class RolloutCondition {
     private static String paused(RolloutStatus rollout) {
         return Phases.summary(rollout)
                 + ": the rollout is paused; to resume it, "
-                + RolloutPause.ADVICE;
+                + PauseText.ADVICE;
     }
 
     private static String message(ReconcileContext context, RolloutStatus rollout) {

@@ -4,18 +4,10 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.text.PauseText;
 
 /** Tells the two meanings of the reason {@code Paused} apart: a user's request, and a failure under {@code onFailure: Pause}. */
 public final class RolloutPause {
-    /** How to end a pause on request: with the CLI, and without it. */
-    public static final String ADVICE = "run timenet resume, or set spec.rollout.paused to false";
-
-    /** What a paused change waits for. */
-    public static final String END = "the pause to end: " + ADVICE;
-
-    /** Describes a pause that holds no change yet. */
-    public static final String NOTICE = "rollouts are paused; to resume them, " + ADVICE;
-
     private RolloutPause() {}
 
     /** Whether a rollout, begun or due, waits for {@code spec.rollout.paused} to become false. */
@@ -34,7 +26,7 @@ public final class RolloutPause {
         return ConditionType.ROLLOUT_COMPLETE
                 .findIn(status)
                 .filter(ConditionStatus.TRUE::matches)
-                .filter(complete -> complete.getMessage().endsWith(NOTICE))
+                .filter(complete -> complete.getMessage().endsWith(PauseText.NOTICE))
                 .isPresent();
     }
 }

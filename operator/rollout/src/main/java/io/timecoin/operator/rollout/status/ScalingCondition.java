@@ -14,6 +14,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.SpecAddresses;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
                                     MessageText.abbreviate(differences),
                                     DeregistrationChecks.MIN_VOTERS));
         }
-        String pause = context.isPaused() ? "; waiting for " + RolloutPause.END : "";
+        String pause = context.isPaused() ? "; waiting for " + PauseText.END : "";
         return no(TYPE, ConditionReason.SCALING, MessageText.abbreviate(differences) + pause);
     }
 

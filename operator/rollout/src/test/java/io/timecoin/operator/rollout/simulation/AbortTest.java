@@ -13,7 +13,7 @@ import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionType;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class AbortTest {
                 .isEqualTo(
                         "the change of masternodes[free].env.TIME_LOG_LEVEL was aborted on request;"
                                 + " the spec still holds the change: correct or revert it"
-                                + (paused ? "; " + RolloutPause.NOTICE : ""));
+                                + (paused ? "; " + PauseText.NOTICE : ""));
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.NetworkClient;
@@ -51,7 +51,7 @@ public final class ShowHistory extends NetworkCommand {
             history.table().print(context.terminal());
         }
         if (history.paused()) {
-            context.terminal().printErr(RolloutPause.NOTICE);
+            context.terminal().printErr(PauseText.NOTICE);
         }
     }
 }

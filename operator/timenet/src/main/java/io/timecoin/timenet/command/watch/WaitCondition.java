@@ -16,7 +16,7 @@ import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.timenet.output.StatusLines;
 import java.time.Instant;
 import java.util.Optional;
@@ -126,8 +126,7 @@ public record WaitCondition(
                 && status.phase() == Phase.PAUSED
                 && !isAborting(status)) {
             return Optional.of(
-                    new Outcome.Held(
-                            "the rollout is paused; to resume it, " + RolloutPause.ADVICE));
+                    new Outcome.Held("the rollout is paused; to resume it, " + PauseText.ADVICE));
         }
         Optional<Condition> waiting =
                 ConditionType.ROLLOUT_COMPLETE

@@ -21,7 +21,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.status.Kstatus;
-import io.timecoin.operator.rollout.status.RolloutPause;
+import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.Platform;
@@ -330,9 +330,7 @@ class RolloutCommandTest {
     @Test
     void waitNamesAPauseThatHasOutlastedItsRollout() throws Exception {
         TimeNetworkStatus status = complete(3, OLD);
-        status.conditions()
-                .getLast()
-                .setMessage(OLD + " on every masternode; " + RolloutPause.NOTICE);
+        status.conditions().getLast().setMessage(OLD + " on every masternode; " + PauseText.NOTICE);
 
         assertThat(await(paused(network(3, OLD, status)))).isZero();
         assertThat(err.toString(StandardCharsets.UTF_8))
