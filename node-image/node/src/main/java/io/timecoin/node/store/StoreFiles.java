@@ -101,6 +101,9 @@ public final class StoreFiles {
                     putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
                     kept.put(writes);
                 });
+            } catch (StoreException e) {
+                removeStaging(directory);
+                throw e;
             }
             return replaceWithStaging(directory).orElseThrow();
         }
