@@ -153,6 +153,18 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
+    void aCertificateOfTheRestoredBranchShowsThatItIsNoRehearsal() {
+        commitRewindBlock();
+        world.disk.keepOnlySigningState(5, FinalityWorld.CHAIN);
+        restart();
+
+        show(payment, 1);
+
+        assertThat(finalPayments()).containsExactly(payment);
+        assertThat(world.disk.repaired()).isEmpty();
+    }
+
+    @Test
     void aRepairOnARewoundChainKeepsItsCertificatesWhileItIsBelowItsOldHead() {
         commitRewindBlock();
         show(payment, 1);
