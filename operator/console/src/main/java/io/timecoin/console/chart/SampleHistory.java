@@ -1,81 +1,34 @@
 package io.timecoin.console.chart;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
 import java.io.IOException;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Samples a network's metrics every minute while the console runs, and keeps the last 24 hours. */
+/** Scrapes a network's metrics for the charts while the console runs. */
 public final class SampleHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SampleHistory.class);
 
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
-    private static final int MAX_SAMPLES = 24 * 60;
-
-    /** The charted values, by JSON key. The browser derives rates from the counters. */
-    private static final List<Series> SERIES =
-            List.of(
-                    new Series("at", scrape -> scrape.snapshot().at().getEpochSecond()),
-                    Series.max("height", "time_node_height"),
-                    new Series("missedSlots", Scrape::missedSlots),
-                    Series.max("madeFinal", "time_node_transactions_total{fate=\"finalized\"}"),
-                    Series.max("pending", "time_node_transactions_pending"),
-                    Series.max("memoryBytes", "time_node_resident_memory_bytes"),
-                    Series.total("diskBytes", "time_node_data_bytes"),
-                    Series.total("sent", "time_node_finality_seconds_count"),
-                    new Series(
-                            "waitedSeconds",
-                            scrape -> scrape.sum("time_node_finality_seconds_sum")));
-
     private final SnapshotCache snapshots;
     private final NodeClient client;
-    private final Deque<List<Number>> samples = new ArrayDeque<>();
+    private final ChartSamples samples = new ChartSamples();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("console-history").factory());
-
-    private record Series(String key, Function<Scrape, Number> value) {
-        static Series max(String key, String metric) {
-            return new Series(key, scrape -> scrape.max(metric));
-        }
-
-        static Series total(String key, String metric) {
-            return new Series(key, scrape -> (long) scrape.sum(metric));
-        }
-    }
-
-    /** The metrics of the masternodes that responded. */
-    private record Scrape(NetworkSnapshot snapshot, List<MetricsText> nodes) {
-        long max(String metric) {
-            return nodes.stream().mapToLong(node -> Math.round(node.value(metric))).max().orElse(0);
-        }
-
-        double sum(String metric) {
-            return nodes.stream().mapToDouble(node -> node.value(metric)).sum();
-        }
-
-        long missedSlots() {
-            return snapshot.health().chain().map(ChainStatus::missedSlots).orElse(0L);
-        }
-    }
 
     public SampleHistory(SnapshotCache snapshots, Clock clock) {
         this.snapshots = snapshots;
@@ -84,7 +37,12 @@ public final class SampleHistory implements AutoCloseable {
 
     /** Starts sampling in the background. */
     public void start() {
-        var _ = timer.scheduleAtFixedRate(this::sample, 0, INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        var _ =
+                timer.scheduleAtFixedRate(
+                        this::sample,
+                        0,
+                        ChartSamples.SCRAPE_INTERVAL.toSeconds(),
+                        TimeUnit.SECONDS);
     }
 
     /** A failed sample leaves a gap in the charts. */
@@ -101,44 +59,39 @@ public final class SampleHistory implements AutoCloseable {
     /** Takes one sample, if any masternode responds. */
     private void takeSample() throws InterruptedException {
         NetworkSnapshot snapshot = snapshots.get();
-        List<MetricsText> metrics = new ArrayList<>();
+        Map<String, Scrape.Answer> answers = new HashMap<>();
         for (NetworkSnapshot.Node node : snapshot.nodes()) {
-            scrape(node).ifPresent(metrics::add);
+            scrape(node).ifPresent(answer -> answers.put(node.name(), answer));
         }
-        if (!metrics.isEmpty()) {
-            Scrape scrape = new Scrape(snapshot, metrics);
-            add(SERIES.stream().map(series -> series.value().apply(scrape)).toList());
+        if (!answers.isEmpty()) {
+            samples.add(
+                    new Scrape(
+                            snapshot.at(),
+                            snapshot.nodes().stream()
+                                    .map(NetworkSnapshot.Node::name)
+                                    .collect(Collectors.toSet()),
+                            answers,
+                            snapshot.health().chain().map(ChainStatus::missedSlots)));
         }
     }
 
     /** Scrapes a node's metrics; empty if it does not respond in time. */
-    private Optional<MetricsText> scrape(NetworkSnapshot.Node node) throws InterruptedException {
+    private Optional<Scrape.Answer> scrape(NetworkSnapshot.Node node) throws InterruptedException {
+        if (node.status().isEmpty()) {
+            return Optional.empty();
+        }
+        NodeStatus status = node.status().get();
         try {
-            return node.answers()
-                    ? Optional.of(new MetricsText(client.text(node.access().uri(), "/metrics")))
-                    : Optional.empty();
+            MetricsText metrics = new MetricsText(client.text(node.access().uri(), "/metrics"));
+            return Optional.of(new Scrape.Answer(status.startedAt(), status.uptime(), metrics));
         } catch (IOException silent) {
             return Optional.empty();
         }
     }
 
-    private synchronized void add(List<Number> sample) {
-        samples.addLast(sample);
-        if (samples.size() > MAX_SAMPLES) {
-            samples.removeFirst();
-        }
-    }
-
-    /** Returns the samples as one array per series, for the charts. */
-    public synchronized ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        for (int i = 0; i < SERIES.size(); i++) {
-            ArrayNode values = json.putArray(SERIES.get(i).key());
-            for (List<Number> sample : samples) {
-                values.addPOJO(sample.get(i));
-            }
-        }
-        return json;
+    /** Returns one sample a minute for up to a day, as one array per series. */
+    public ObjectNode json() {
+        return samples.json();
     }
 
     @Override

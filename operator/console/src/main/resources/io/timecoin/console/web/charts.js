@@ -9,7 +9,7 @@ const MEGABYTE = 1024 * 1024;
 /** The minimum time span of a chart, so that the first samples get a sensible axis. */
 const LEAST_SECONDS = 600;
 
-/** Converts a counter to a rate per minute; null after a restart has reset it. */
+/** Converts a counter to a rate per minute; null where it falls, as the height does in a rewind. */
 const growth = (page, values) => values.map((value, i) =>
   i === 0 || value < values[i - 1] ? null : (value - values[i - 1]) * 60 / (page.at[i] - page.at[i - 1]));
 
@@ -42,6 +42,10 @@ const number = value => value === null || value === undefined ? "–" : value.to
 
 const hour = seconds => new Date(seconds * 1000).toLocaleTimeString(undefined, {hour: "2-digit", minute: "2-digit"});
 
+/** The indexes of the values between two gaps, through which no line runs. */
+const lone = ({data: [, values]}) =>
+  values.flatMap((value, i) => value !== null && (values[i - 1] ?? values[i + 1] ?? null) === null ? [i] : []);
+
 function options(width) {
   const style = getComputedStyle(document.body);
   const axis = {stroke: style.color, grid: {stroke: style.getPropertyValue("--line"), width: 1}, ticks: {show: false}};
@@ -49,7 +53,7 @@ function options(width) {
     width, height: 170, legend: {show: false}, cursor: {drag: {x: false, y: false}},
     scales: {x: {range: (_, first, last) => [Math.min(first, last - LEAST_SECONDS), last]}, y: {range: (_, low, high) => [Math.min(0, low ?? 0), Math.max(1, (high ?? 1) * 1.1)]}},
     axes: [{...axis, size: 30, values: (_, ticks) => ticks.map(hour)}, {...axis, size: 52}],
-    series: [{}, {stroke: style.getPropertyValue("--accent"), width: 2, fill: style.getPropertyValue("--wash"), points: {show: false}}],
+    series: [{}, {stroke: style.getPropertyValue("--accent"), width: 2, fill: style.getPropertyValue("--wash"), points: {show: false, filter: lone, size: 7, fill: style.getPropertyValue("--accent")}}],
   };
 }
 
