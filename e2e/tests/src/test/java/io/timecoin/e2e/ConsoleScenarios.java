@@ -144,9 +144,12 @@ abstract class ConsoleScenarios {
             assertThat(page.locator("#step")).hasText("Paused");
             assertThat(page.locator(".verdict h1")).containsText("is paused");
             assertThat(page.locator(".gates")).hasCount(0);
+            assertThat(page.locator(".buttons")).containsText("timenet resume -n testnet");
+            assertThat(page.locator(".waves > li h3"))
+                    .containsText(new String[] {"Wave 1", "Wave 4", "Final gate"});
             page.locator("#resume").click();
             assertThat(page.locator(".node.good").first()).isVisible();
-            assertThat(page.locator(".gates .waits").first()).isVisible();
+            assertThat(page.locator(".waves > .current .gates .waits").first()).isVisible();
 
             timenet.run("up").succeeded();
             assertThat(page.locator("#image")).hasText("time-node:1.6.1");
@@ -165,6 +168,7 @@ abstract class ConsoleScenarios {
             assertThat(page.locator(".node.failed"))
                     .containsText(Objects.requireNonNull(failed.failure()));
             assertThat(page.locator("#history tbody tr").first()).containsText("RolledBack");
+            assertThat(page.locator(".events .warning").first()).isVisible();
         }
     }
 

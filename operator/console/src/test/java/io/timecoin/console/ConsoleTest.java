@@ -157,6 +157,75 @@ class ConsoleTest {
         assertThat(page.at("/verdict/troubles")).hasSize(troubles);
         assertThat(page.at("/verdict/sentence").asText()).startsWith(sentence);
         assertThat(page.at("/verdict/advice").asText()).contains(advice);
+        assertThat(page.at("/verdict/advice").asText().contains("timenet resume"))
+                .isEqualTo(paused);
+        assertThat(page.at("/verdict/command").asText())
+                .isEqualTo(paused ? "timenet resume -n fake" : "");
+    }
+
+    @Test
+    void masternodesAreSortedByThePoolsOfTheSpecAndByOrdinal() throws IOException {
+        List<String> sorted = List.of("gold-2", "gold-10", "free-0", "gold-1-0");
+        network.close();
+        network = new FakeNetwork(sorted);
+        restartConsole();
+
+        JsonNode page = RawHttp.request(console, "GET /", LOCAL).json();
+
+        assertThat(page.path("masternodes").findValuesAsText("name")).isEqualTo(sorted);
+    }
+
+    @Test
+    void warningsAreSetApartFromOtherEvents() throws IOException {
+        network.events =
+                Stream.of(
+                                "WavePassed",
+                                "RolloutFailed",
+                                "ConsoleRequest",
+                                "VolumesGrowing",
+                                "CrdMissing")
+                        .map("2026-01-01T00:00:00Z %s: what happened"::formatted)
+                        .toList();
+        restartConsole();
+
+        JsonNode page = RawHttp.request(console, "GET /rollout", LOCAL).json();
+
+        assertThat(page.path("events")).hasSize(5);
+        assertThat(page.path("warningEvents"))
+                .extracting(JsonNode::asText)
+                .containsExactly(network.events.get(4), network.events.get(1));
+    }
+
+    @Test
+    void aRunningRolloutListsItsWaves() throws IOException {
+        network.events =
+                List.of("2026-01-01T00:00:00Z WaveStarted: wave 1 of 3: gold-00 to node:2; 3 live");
+        network.status =
+                TimeNetworkStatus.builder()
+                        .rollout(
+                                RolloutStatus.builder(
+                                                "new",
+                                                "node:2",
+                                                RolloutStep.UPGRADING,
+                                                Instant.EPOCH)
+                                        .wave(2)
+                                        .waves(3)
+                                        .upgrading(List.of("gold-01"))
+                                        .build())
+                        .members(
+                                List.of(
+                                        member("gold-00", "new"),
+                                        member("gold-01", "old"),
+                                        member("gold-02", "old")))
+                        .build();
+        restartConsole();
+
+        JsonNode waves = RawHttp.request(console, "GET /rollout", LOCAL).json().path("waves");
+
+        assertThat(waves)
+                .extracting(wave -> wave.path("state").asText() + " " + wave.path("masternodes"))
+                .containsExactly(
+                        "passed [\"gold-00\"]", "current [\"gold-01\"]", "to come [\"gold-02\"]");
     }
 
     /** The running console may have cached what it polled before the test changed the network. */

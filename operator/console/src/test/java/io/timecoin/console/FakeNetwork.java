@@ -62,12 +62,16 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
     /** Masternodes that are too busy to answer. */
     final Set<String> unavailable = ConcurrentHashMap.newKeySet();
 
+    List<String> events = List.of("2026-01-01T00:00:00Z RolloutStarted: <b>bold</b>");
     Optional<String> refusal = Optional.empty();
     TimeNetworkStatus status = TimeNetworkStatus.builder().build();
 
     FakeNetwork(int masternodes) throws IOException {
-        for (String name :
-                IntStream.range(0, masternodes).mapToObj("gold-%02d"::formatted).toList()) {
+        this(IntStream.range(0, masternodes).mapToObj("gold-%02d"::formatted).toList());
+    }
+
+    FakeNetwork(List<String> masternodes) throws IOException {
+        for (String name : masternodes) {
             HttpServer server =
                     HttpServer.create(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -199,7 +203,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
 
     @Override
     public List<String> events() {
-        return List.of("2026-01-01T00:00:00Z RolloutStarted: <b>bold</b>");
+        return events;
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.Optional;
  * Holds the state of a network and its nodes at one time.
  *
  * @param network the resource, with its latest status
- * @param nodes its masternodes, sorted by name
+ * @param nodes its masternodes, sorted by pool and ordinal
  * @param stopped see {@link WatchedNetwork#stopped}
  * @param commandOptions see {@link WatchedNetwork#commandOptions}
  */

@@ -1,10 +1,12 @@
 package io.timecoin.console.network;
 
 import io.timecoin.api.NodeAccess;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,11 +58,15 @@ public final class SnapshotCache implements AutoCloseable {
                         .map(node -> CompletableFuture.supplyAsync(() -> pollNode(node), pollers))
                         .toList();
         List<NetworkSnapshot.Node> nodes = answers.stream().map(CompletableFuture::join).toList();
+        TimeNetwork resource = network.resource();
+        Comparator<NetworkSnapshot.Node> order =
+                Comparator.comparing(
+                        NetworkSnapshot.Node::name, MasternodeOrder.of(resource.getSpec()));
         return new NetworkSnapshot(
                 clock.instant(),
-                network.resource(),
+                resource,
                 network.events(),
-                nodes,
+                nodes.stream().sorted(order).toList(),
                 network.stopped(),
                 network.commandOptions());
     }

@@ -35,7 +35,7 @@ record ManualPause(Optional<RolloutProgress> progress) {
                         .orElse("The rollout is paused before its first wave.");
         return new Diagnosis(
                 what + " Blocks and payments continue.",
-                "To continue, press Resume on the Rollout page, or set spec.rollout.paused to false.");
+                "To continue, press Resume on the Rollout page, or run timenet resume.");
     }
 
     private String describe(RolloutStatus rollout) {

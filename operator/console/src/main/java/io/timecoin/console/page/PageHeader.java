@@ -73,15 +73,22 @@ final class PageHeader {
                 .put("sentence", diagnosis.sentence())
                 .put("advice", diagnosis.advice())
                 .put("progress", health.rolloutProgress().flatMap(GateWords::of).orElse(""));
-        json.put(
-                "command",
-                snapshot.stopped().isEmpty()
-                        ? ""
-                        : "timenet start "
-                                + String.join(" ", snapshot.stopped())
-                                + snapshot.commandOptions());
+        json.put("command", command(snapshot, diagnosis));
         addConditions(json.putArray("troubles"), troubles);
         addConditions(json.putArray("warnings"), health.warnings());
+    }
+
+    /** Returns the command that ends what a user has asked for, or an empty string. */
+    private static String command(NetworkSnapshot snapshot, Diagnosis diagnosis) {
+        if (!snapshot.stopped().isEmpty()) {
+            return "timenet start "
+                    + String.join(" ", snapshot.stopped())
+                    + snapshot.commandOptions();
+        }
+        return ManualPause.of(snapshot.health())
+                .filter(pause -> pause.diagnosis().equals(diagnosis))
+                .map(_ -> "timenet resume" + snapshot.commandOptions())
+                .orElse("");
     }
 
     private static void addConditions(ArrayNode list, List<Condition> conditions) {

@@ -13,12 +13,15 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.RollbackDecision;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.health.RolloutProgress;
+import io.timecoin.operator.rollout.WaveList;
+import io.timecoin.operator.rollout.gates.FirstBlock;
 import io.timecoin.operator.rollout.gates.GateName;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Builds the rollout page, which shows the current or last rollout for each masternode. */
+/** Builds the rollout page, which shows the waves of a rollout, and the part of each masternode in it. */
 final class RolloutPage {
     /** The number of events shown: roughly the last ten rollouts of a small network. */
     private static final int EVENTS = 100;
@@ -34,7 +37,8 @@ final class RolloutPage {
         health.rolloutProgress()
                 .ifPresent(progress ->
                         json.put("stage", stage(progress))
-                                .put("waveIsRecent", progress.isWaveRecent()));
+                                .put("waveIsRecent", progress.isWaveRecent())
+                                .put("awaitsFirstBlock", FirstBlock.isAwaited(progress.rollout())));
         addRollback(json.putObject("rollback"), snapshot.network());
         ArrayNode masternodes = json.putArray("masternodes");
         ArrayNode gates = json.putArray("gates");
@@ -50,8 +54,40 @@ final class RolloutPage {
                                                                     .orElse(""))));
                     addGates(gates, rollout, health.restarting());
                 });
-        snapshot.events().reversed().stream().limit(EVENTS).forEach(json.putArray("events")::add);
+        addWaves(json, snapshot);
+        List<String> events = snapshot.events().reversed().stream().limit(EVENTS).toList();
+        events.forEach(json.putArray("events")::add);
+        events.stream()
+                .filter(line -> EventLine.parse(line).filter(EventLine::isWarning).isPresent())
+                .forEach(json.putArray("warningEvents")::add);
         return json;
+    }
+
+    private static void addWaves(ObjectNode json, NetworkSnapshot snapshot) {
+        List<RolloutEvent> events =
+                snapshot.events().stream()
+                        .flatMap(line ->
+                                EventLine.parse(line).flatMap(EventLine::ofRollout).stream())
+                        .toList();
+        WaveList list = WaveList.of(snapshot.network(), events, snapshot.at());
+        json.put("wavesArePending", list.isPending());
+        ArrayNode waves = json.putArray("waves");
+        for (WaveList.Entry wave : list.waves()) {
+            ObjectNode entry =
+                    waves.addObject()
+                            .put("wave", wave.number())
+                            .put("state", state(wave))
+                            .put("unnamed", wave.unnamed());
+            wave.masternodes().forEach(entry.putArray("masternodes")::add);
+        }
+    }
+
+    private static String state(WaveList.Entry wave) {
+        return switch (wave.state()) {
+            case PASSED -> "passed";
+            case CURRENT -> "current";
+            case TO_COME -> "to come";
+        };
     }
 
     /** Adds what the Roll back button would do, or why it is disabled. */

@@ -1,6 +1,9 @@
 // Formatters and templates that several pages share.
 import {html} from "./lib/lit-html.js";
 
+/** Above this many masternodes, a full list would bury those with a problem. */
+export const MANY = 20;
+
 export const short = hash => (hash || "").slice(0, 12);
 
 /** Abbreviates a commit's hash, and keeps a suffix such as -dirty. */

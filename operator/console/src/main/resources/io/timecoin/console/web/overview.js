@@ -1,11 +1,8 @@
 // The start page: the network's health, recent blocks and masternodes.
 import {html} from "./lib/lit-html.js";
-import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, shortCommit, switchedOff, verdict} from "./common.js";
+import {MANY, ago, blockLink, count, fact, hashLink, mark, masternodeLink, shortCommit, switchedOff, verdict} from "./common.js";
 
 export const title = "Overview";
-
-/** Above this many masternodes, a full table would bury those with a problem. */
-const MANY = 20;
 
 function facts({status, spare, lacking, approving, paymentsStopped, masternodes}) {
   const chain = status.chain || {};

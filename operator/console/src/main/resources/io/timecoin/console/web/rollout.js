@@ -1,6 +1,7 @@
-// The rollout page: the current or last rollout, for each masternode.
+// The rollout page: the current or last rollout, its waves, and the part of each masternode.
 import {html} from "./lib/lit-html.js";
-import {ago, count, fact, mark, masternodeLink, moment, seconds, shortCommit, span, verdict} from "./common.js";
+import {MANY, ago, count, fact, mark, masternodeLink, moment, seconds, shortCommit, span, verdict} from "./common.js";
+import {isRollingBack, waves} from "./waves.js";
 
 export const title = "Rollout";
 
@@ -27,9 +28,15 @@ async function failureOf(what, key) {
   }
 }
 
+const resumeCommand = page => html`<code>timenet resume${page.commandOptions}</code>`;
+
+/** A pause that holds no rollout is not in the banner. */
+const idlePause = page => page.spec.rollout?.paused && !page.paused
+  ? html`<p class="notice">Rollouts are paused: the next change waits for ${resumeCommand(page)}.</p>` : "";
+
 function buttons(page, key, redraw) {
   if (!key) {
-    return html`<p class="quiet">To pause, promote or roll back a rollout here, open the address that <code>timenet console${page.commandOptions}</code> prints.</p>`;
+    return html`<p class="quiet">To pause, resume, promote or roll back a rollout here, open the address that <code>timenet console${page.commandOptions}</code> prints.</p>`;
   }
   const paused = page.spec.rollout?.paused;
   const back = page.rollback;
@@ -42,12 +49,12 @@ function buttons(page, key, redraw) {
       confirm("Continue the rollout to every masternode?") && change("promote", key, redraw)}>Promote</button>` : ""}
     <button id="roll-back" ?disabled=${!back.possible} title=${back.text} @click=${() =>
       confirm(`Do you want to ${back.text}?`) && change("roll-back", key, redraw)}>Roll back</button>
-    <span role="status">${outcome}</span></p>
-    ${paused && !page.paused && !page.goesOn ? html`<p class="quiet">Rollouts are paused: the next change waits until you resume.</p>` : ""}`;
+    ${page.paused ? html`<span class="quiet">In a terminal: ${resumeCommand(page)}</span>` : ""}
+    <span role="status">${outcome}</span></p>`;
 }
 
-/** The stages that say more than the step in the status. */
-const STAGES = {preflight: "Preflight", held: "Held", aborting: "Aborting"};
+/** The names of the stages of a rollout in progress. One that has ended shows the step of its status. */
+const STAGES = {preflight: "Preflight", upgrading: "Upgrading", held: "Held", aborting: "Aborting", "rolling back": "Rolling back"};
 
 function step({status: {rollout}, stage, paused}) {
   if (paused && stage) return "Paused";
@@ -55,15 +62,16 @@ function step({status: {rollout}, stage, paused}) {
 }
 
 function stepNote({status: {rollout}, stage, paused}) {
+  if (rollout.step === "Paused") return html`after a failure, until <code>timenet rollback</code> or another spec`;
   if (rollout.completedAt) return ago(rollout.completedAt);
   if (paused && rollout.pausedAt) return `on request, ${ago(rollout.pausedAt)}`;
   if (stage === "preflight") return `checks the settings of ${rollout.preflight.pools.join(", ")}`;
-  return stage === "held" ? `at the canaries; waits for ${rollout.waitingFor}` : "";
+  return stage === "held" ? "at the canaries" : "";
 }
 
 const isRolledBack = ({status}) => status.rollout.step === "RolledBack";
 
-const isReturning = page => isRolledBack(page) || page.stage === "aborting" || page.stage === "rolling back";
+const isReturning = page => isRolledBack(page) || isRollingBack(page);
 
 /** The image that runs once the rollout or its rollback has ended. */
 function image(page) {
@@ -81,30 +89,12 @@ function summary(page) {
   return html`<dl class="facts">
     ${image(page)}
     ${fact("State", html`<span id="step">${step(page)}</span>`, stepNote(page))}
-    ${isRolledBack(page) ? "" : fact(isReturning(page) ? "Wave of the rollback" : "Wave", `${rollout.wave} of ${rollout.waves}`, rollout.completedAt ? "" : rollout.upgrading?.join(", ") ?? "")}
+    ${isRolledBack(page) ? "" : fact("Wave", rollout.wave ? `${rollout.wave} of ${rollout.waves}` : "–", isReturning(page) ? "of the rollback" : "")}
     ${fact("Blocks", html`<span id="height">${status.chain?.height ?? "–"}</span>`, status.chain?.advancedAt ? `last block ${ago(status.chain.advancedAt)}` : "")}
     ${fact("Missed slots", rollout.missedSlots ?? 0, "since it started")}
     ${fact("Time", span(((rollout.completedAt ? new Date(rollout.completedAt) : Date.now()) - new Date(rollout.startedAt)) / 1000), `from ${moment(rollout.startedAt)}`)}
   </dl>
   ${rollout.changes?.length ? html`<p id="changes">${isRolledBack(page) ? "Rolled back" : "Changed"}: ${rollout.changes.join(", ")}</p>` : ""}`;
-}
-
-/** Causes come before their effects, so during a restart only the first gate that waits says anything new. */
-function gates(page) {
-  if (page.paused) return html`<p class="quiet">The gates are measured again when the rollout resumes.</p>`;
-  const first = page.gates.find(gate => gate.waitsFor);
-  const expected = page.waveIsRecent && page.verdict.troubles.length === 0;
-  const item = gate => {
-    if (gate.holds) return ["holds", "passed"];
-    if (expected && page.restarting.length > 0 && gate !== first) return ["open", "after the restart"];
-    return gate.waitsFor ? ["waits", gate.waitsFor] : ["open", "not measured yet"];
-  };
-  return html`
-    <h2>Gates of the wave</h2>
-    <ol class="gates ${expected ? "expected" : ""}" aria-label="Gates of the wave">${page.gates.map(gate => {
-      const [style, text] = item(gate);
-      return html`<li class=${style}><b>${gate.name}</b> ${text}</li>`;
-    })}</ol>`;
 }
 
 const STATES = {
@@ -127,9 +117,15 @@ const masternode = (one, page) => html`
     <span class="quiet">${one.off} ${one.version} ${shortCommit(one.commit)} ${one.height ? `at ${one.height}` : ""}</span>
     ${one.failure ? html`<p>${one.failure}</p>` : one.waitingFor ? html`<p>${one.waitingFor}</p>` : ""}</li>`;
 
-const waves = plan => html`
-  <h2>Remaining waves</h2>
-  <ol class="waves">${plan.map(wave => html`<li>${wave.masternodes.join(", ")}</li>`)}</ol>`;
+/** A large network lists the masternodes that have failed or are awaited, and collapses the full list. */
+function masternodes(page) {
+  const cards = list => html`<ul class="nodes">${list.map(one => masternode(one, page))}</ul>`;
+  const all = page.masternodes;
+  const noted = all.filter(one => one.failure || one.waitingFor).slice(0, MANY);
+  return html`
+    <h2>${count(all.length, "masternode")}</h2>
+    ${all.length <= MANY ? cards(all) : html`${noted.length > 0 ? cards(noted) : ""}<details><summary>All ${all.length}</summary>${cards(all)}</details>`}`;
+}
 
 const history = records => html`
   <h2>History</h2>
@@ -143,9 +139,10 @@ const history = records => html`
       <td class="number minor">${one.waves}</td><td class="number minor">${one.missedSlots}</td></tr>`)}</tbody>
   </table></div>`;
 
-function event(line) {
-  const space = line.indexOf(" ");
-  return html`<li><time datetime=${line.slice(0, space)}>${moment(line.slice(0, space))}</time> ${line.slice(space + 1)}</li>`;
+function event(line, isWarning) {
+  const [, at, reason, message] = line.match(/^(\S*) ?(?:(\w+): )?(.*)/s);
+  return html`<li class=${isWarning ? "warning" : ""}><time datetime=${at}>${moment(at)}</time>
+    <b>${isWarning ? html`<span role="img" aria-label="Warning">⚠\ufe0e</span> ` : ""}${reason}</b> <span>${message}</span></li>`;
 }
 
 export function view(page, redraw, key) {
@@ -153,13 +150,11 @@ export function view(page, redraw, key) {
   return html`
     ${verdict(page.verdict)}
     ${buttons(page, key, redraw)}
-    ${!status.rollout ? html`<p>There has been no rollout yet.</p>` : html`
-      ${summary(page)}
-      ${page.goesOn && page.stage !== "preflight" ? gates(page) : ""}
-      <h2>${count(page.masternodes.length, "masternode")}</h2>
-      <ul class="nodes">${page.masternodes.map(one => masternode(one, page))}</ul>`}
-    ${status.plan?.length ? waves(status.plan) : ""}
+    ${idlePause(page)}
+    ${status.rollout ? summary(page) : html`<p>There has been no rollout yet.</p>`}
+    ${waves(page)}
+    ${status.rollout ? masternodes(page) : ""}
     ${status.history?.length ? history(status.history) : ""}
     <h2>Events</h2>
-    <ol class="events">${page.events.map(event)}</ol>`;
+    <ol class="events">${page.events.map(line => event(line, page.warningEvents.includes(line)))}</ol>`;
 }

@@ -83,7 +83,7 @@ public record ConsoleRequests(
         return switch (change) {
             case PAUSE -> {
                 set(Map.of("/spec/rollout/paused", true));
-                yield "pause rollouts";
+                yield "pause rollouts; timenet resume ends the pause";
             }
             case RESUME -> {
                 set(Map.of("/spec/rollout/paused", false));

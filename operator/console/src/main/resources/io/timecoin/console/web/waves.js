@@ -1,0 +1,81 @@
+// The steps of a rollout as a timeline: the preflight, each wave, and the final gate.
+import {html} from "./lib/lit-html.js";
+import {count, masternodeLink, moment} from "./common.js";
+
+/** A wave shows this many masternodes, and the rest on request. */
+const NAMES = 8;
+
+export const isRollingBack = page => page.stage === "aborting" || page.stage === "rolling back";
+
+const isAtFinalGate = page => page.status.rollout.step.startsWith("FinalGate");
+
+/** Causes come before their effects, so during a restart only the first gate that waits says anything new. */
+function gates(page) {
+  const first = page.gates.find(gate => gate.waitsFor);
+  const expected = (page.waveIsRecent || page.awaitsFirstBlock) && page.verdict.troubles.every(one => one.type === "RolloutComplete");
+  const waits = gate => !gate.holds && gate.waitsFor && !(expected && page.restarting.length > 0 && gate !== first);
+  const [holds, waiting, open] = [["holds", "passed"], ["waits", "waiting"], ["open", "not checked yet"]];
+  return html`
+    <ol class="gates ${expected ? "expected" : ""}" aria-label="Gates">${page.gates.map(gate => {
+      const [style, state] = gate.holds ? holds : waits(gate) ? waiting : open;
+      return html`<li class=${style} title=${state}><b>${gate.name}</b><span class="unseen"> ${state}</span></li>`;
+    })}</ol>
+    ${page.gates.filter(waits).map(gate => html`<p><b>${gate.name}:</b> ${gate.waitsFor}</p>`)}`;
+}
+
+function hold({status, commandOptions}) {
+  return status.conditions.some(one => one.reason === "AwaitingPromotion")
+    ? html`<p>The canaries have passed. Press Promote to continue, or run <code>timenet promote${commandOptions}</code>.</p>`
+    : html`<p>The canaries soak until ${moment(status.rollout.hold.soakUntil)}, and the gates keep checking them.</p>`;
+}
+
+/** The label and the details of the step that the rollout is at. */
+function current(page) {
+  if (page.paused) return ["paused", html`<p>Its gates are measured again after <code>timenet resume</code>.</p>`];
+  if (page.held) return ["held", html`${gates(page)}${hold(page)}`];
+  if (page.awaitsFirstBlock) return ["waits for a block", gates(page)];
+  const {waitingFor} = page.status.rollout;
+  const isAtGate = page.gates.some(gate => gate.waitsFor) || !waitingFor;
+  return ["in progress", html`${gates(page)}${isAtGate ? "" : html`<p><b>Waiting for:</b> ${waitingFor}</p>`}`];
+}
+
+function step(state, title, subject, [label, details] = [state, ""]) {
+  return html`<li class=${state.replace(" ", "-")} aria-current=${state === "current" ? "step" : "false"}>
+    <h3>${title}</h3><div class="subject">${subject}</div><span class="state">${label}</span>
+    ${details ? html`<div class="details">${details}</div>` : ""}</li>`;
+}
+
+const links = names => names.map(name => html`${masternodeLink(name)} `);
+
+function members({masternodes, unnamed}) {
+  if (masternodes.length <= NAMES) {
+    return html`${links(masternodes)}${unnamed > 0 ? html`<span class="quiet">and ${unnamed} more</span>` : ""}`;
+  }
+  return html`<details><summary>${count(masternodes.length, "masternode")}</summary>${links(masternodes)}</details>`;
+}
+
+const wave = (one, page) => step(one.state, `Wave ${one.wave}`, members(one), one.state === "current" ? current(page) : undefined);
+
+function preflight(page) {
+  const checks = page.status.rollout.preflight;
+  const subject = html`<span class="quiet">the image and its settings</span>`;
+  if (page.stage === "preflight" || checks?.step === "Running") {
+    return step("current", "Preflight", subject, [page.paused ? "paused" : "in progress", checks.message ? html`<p>${checks.message}</p>` : ""]);
+  }
+  if (!checks || isRollingBack(page)) return "";
+  return checks.step === "Passed" ? step("passed", "Preflight", subject) : step("skipped", "Preflight", html`<span class="quiet">${checks.message}</span>`);
+}
+
+function finalGate(page) {
+  const subject = html`<span class="quiet">the whole network</span>`;
+  return isAtFinalGate(page) ? step("current", "Final gate", subject, current(page)) : step("to come", "Final gate", subject);
+}
+
+/** Renders the rollout that is in progress or pending, if there is one. */
+export function waves(page) {
+  const list = page.waves.map(one => wave(one, page));
+  if (page.wavesArePending) return html`<h2>Waves of the pending change</h2><ol class="waves">${list}</ol>`;
+  return !page.stage ? "" : html`
+    <h2>${isRollingBack(page) ? "Waves of the rollback" : "Waves"}</h2>
+    <ol class="waves">${preflight(page)}${list}${finalGate(page)}</ol>`;
+}
