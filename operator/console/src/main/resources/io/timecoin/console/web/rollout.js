@@ -83,18 +83,22 @@ function image(page) {
   return fact("Image", html`<span id="image">${target}</span>`, note);
 }
 
+/** Omits today's date. */
+const clockTime = time => new Date(time).toDateString() === new Date().toDateString() ? new Date(time).toLocaleTimeString() : moment(time);
+
 function summary(page) {
   const {status} = page;
   const {rollout} = status;
+  const end = rollout.completedAt ? new Date(rollout.completedAt) : Date.now();
   return html`<dl class="facts">
     ${image(page)}
     ${fact("State", html`<span id="step">${step(page)}</span>`, stepNote(page))}
-    ${isRolledBack(page) ? "" : fact("Wave", rollout.wave ? `${rollout.wave} of ${rollout.waves}` : "–", isReturning(page) ? "of the rollback" : "")}
+    ${isRolledBack(page) ? "" : fact("Wave", html`<span id="wave">${rollout.wave ? `${rollout.wave} of ${rollout.waves}` : "–"}</span>`, isReturning(page) ? "of the rollback" : "")}
     ${fact("Blocks", html`<span id="height">${status.chain?.height ?? "–"}</span>`, status.chain?.advancedAt ? `last block ${ago(status.chain.advancedAt)}` : "")}
     ${fact("Missed slots", rollout.missedSlots ?? 0, "since it started")}
-    ${fact("Time", span(((rollout.completedAt ? new Date(rollout.completedAt) : Date.now()) - new Date(rollout.startedAt)) / 1000), `from ${moment(rollout.startedAt)}`)}
+    ${fact("Time", html`<span id="time">${span((end - new Date(rollout.startedAt)) / 1000)}</span>`, `from ${clockTime(rollout.startedAt)}`)}
   </dl>
-  ${rollout.changes?.length ? html`<p id="changes">${isRolledBack(page) ? "Rolled back" : "Changed"}: ${rollout.changes.join(", ")}</p>` : ""}`;
+  ${rollout.changes?.length ? html`<p id="changes" class="quiet">${isRolledBack(page) ? "Fields that were rolled back" : "Changed fields"}: ${rollout.changes.join(", ")}</p>` : ""}`;
 }
 
 const STATES = {
@@ -122,9 +126,10 @@ function masternodes(page) {
   const cards = list => html`<ul class="nodes">${list.map(one => masternode(one, page))}</ul>`;
   const all = page.masternodes;
   const noted = all.filter(one => one.failure || one.waitingFor).slice(0, MANY);
+  const tally = [...Map.groupBy(all, one => label(one, page))].map(([state, list]) => `${list.length} ${state}`);
   return html`
     <h2>${count(all.length, "masternode")}</h2>
-    ${all.length <= MANY ? cards(all) : html`${noted.length > 0 ? cards(noted) : ""}<details><summary>All ${all.length}</summary>${cards(all)}</details>`}`;
+    ${all.length <= MANY ? cards(all) : html`${noted.length > 0 ? cards(noted) : ""}<details><summary>${tally.join(", ")}</summary>${cards(all)}</details>`}`;
 }
 
 const history = records => html`
@@ -147,8 +152,9 @@ function event(line, isWarning) {
 
 export function view(page, redraw, key) {
   const {status} = page;
+  const isCommandAtButton = key && page.verdict.command.startsWith("timenet resume");
   return html`
-    ${verdict(page.verdict)}
+    ${verdict(isCommandAtButton ? {...page.verdict, command: ""} : page.verdict)}
     ${buttons(page, key, redraw)}
     ${idlePause(page)}
     ${status.rollout ? summary(page) : html`<p>There has been no rollout yet.</p>`}

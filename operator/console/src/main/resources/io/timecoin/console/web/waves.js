@@ -35,7 +35,7 @@ function current(page) {
   if (page.held) return ["held", html`${gates(page)}${hold(page)}`];
   if (page.awaitsFirstBlock) return ["waits for a block", gates(page)];
   const {waitingFor} = page.status.rollout;
-  const isAtGate = page.gates.some(gate => gate.waitsFor) || !waitingFor;
+  const isAtGate = !waitingFor || page.gates.some(gate => waitingFor.startsWith(`${gate.name}: `) && gate.waitsFor);
   return ["in progress", html`${gates(page)}${isAtGate ? "" : html`<p><b>Waiting for:</b> ${waitingFor}</p>`}`];
 }
 
