@@ -9,7 +9,6 @@ import io.timecoin.bench.wan.WanConditions;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -31,9 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class LongOutagesTest {
     private static final int MASTERNODES = Integer.getInteger("outages.masternodes", 4);
-
-    /** Whether nodes dial with the backoff of a host or a Pod. Local networks have a shorter one. */
-    private static final boolean PRODUCTION = Boolean.getBoolean("outages.production");
 
     private static final List<Duration> OUTAGES =
             Stream.of(10, 30, 120, 600)
@@ -79,11 +75,6 @@ class LongOutagesTest {
     }
 
     private static String spec() {
-        List<String> variables =
-                Stream.of(Setting.DIAL_BACKOFF_INITIAL, Setting.DIAL_BACKOFF_MAX)
-                        .map(dial ->
-                                "{name: %s, value: %s}".formatted(dial.variable(), dial.standard()))
-                        .toList();
         return """
         apiVersion: time-coin.io/v1alpha1
         kind: TimeNetwork
@@ -91,9 +82,9 @@ class LongOutagesTest {
         spec:
           image: time-node:1.6.0
           chain: {network: Testnet, blockInterval: %ds}
-          masternodes: [{name: free, tier: Free, replicas: %d, env: %s}]
+          masternodes: [{name: free, tier: Free, replicas: %d}]
         """
-                .formatted(INTERVAL.toSeconds(), MASTERNODES, PRODUCTION ? variables : "[]");
+                .formatted(INTERVAL.toSeconds(), MASTERNODES);
     }
 
     private static void awaitFullMeshInTime(NetworkNamespace namespace) {

@@ -33,6 +33,9 @@ class ChainStatusTest {
         assertThat(missed).isGreaterThanOrEqualTo(9);
         assertThat(network.up()).allMatch(node -> missedSlots(node) == missed);
 
+        // Counts are compared only at equal heights, so heartbeats must not all coincide with
+        // commits.
+        network.run(Duration.ofMillis(700));
         network.crashAll();
         simulation.loseDisk(network.node(3));
         network.startAll();

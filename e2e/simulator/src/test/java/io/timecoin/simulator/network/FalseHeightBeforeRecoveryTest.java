@@ -9,6 +9,7 @@ import io.timecoin.simulator.check.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A node that awaits a recovery cannot verify heights, and must not believe a false one afterwards (consensus.md, Withheld blocks). */
@@ -41,9 +42,12 @@ class FalseHeightBeforeRecoveryTest {
                         ? List.of(lie)
                         : List.of(message));
 
+        // The lie must arrive before the recovery's block does.
+        network.partition(Set.of(liar, full));
         List.of(liar, full).stream().filter(node -> !node.isUp()).forEach(network::start);
 
-        network.poll(SOON, () -> full.status().sync().target() == FAR, "it hears the lie");
+        network.await(SOON, () -> full.status().sync().target() == FAR, "it hears the lie");
+        network.heal();
         network.poll(SOON, () -> full.status().readiness().ready(), "it is ready");
     }
 

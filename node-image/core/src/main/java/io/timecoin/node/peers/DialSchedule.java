@@ -35,14 +35,21 @@ final class DialSchedule {
 
     /**
      * Returns the delay before the next dial: the backoff for the failures so far, plus the grace period if the peer is
-     * supposed to dial first.
+     * supposed to dial first. The first dial has no delay, because a peer that has lost this node is in a backoff.
      *
      * @param peer the expected identity; if it is unknown, there is no grace period
      */
     Duration delay(PeerAddress address, Optional<NodeId> peer, int failures) {
-        boolean localDials = dialsFirst(peer);
-        Duration backoff = failures == 0 ? Duration.ZERO : backoff(address, failures);
-        return localDials ? backoff : backoff.plus(settings.directionGrace());
+        if (failures == 0) {
+            return Duration.ZERO;
+        }
+        Duration backoff = backoff(address, failures);
+        return dialsFirst(peer) ? backoff : backoff.plus(settings.directionGrace());
+    }
+
+    /** Returns the delay before the next dial of a voter by a node whose own network may not be ready yet. */
+    Duration delayWhileStarting(DialTarget voter) {
+        return jittered(UNANSWERED_PAUSE, voter.address(), voter.failures);
     }
 
     /**

@@ -41,6 +41,9 @@ final class DialTarget {
     /** How many of the failures did not reach the process. They cost the peer nothing, so they add no backoff. */
     int unanswered;
 
+    /** Whether the last dial began before this node had met any voter. */
+    boolean wasDialledAlone;
+
     /** When a dial of this address last ended in a handshake. */
     Instant lastReached = Instant.MIN;
 

@@ -25,6 +25,9 @@ final class DialWindow {
     /** After a slow handshake, the node or its peers count as overloaded for this long. */
     private static final Duration CONGESTED_FOR = Duration.ofMinutes(1);
 
+    /** So many quick handshakes in a row are no chance. */
+    static final int QUICK_TO_RECOVER = 3;
+
     private record Dial(Instant since, boolean connected) {
         boolean isYoungerThan(Duration age, Instant now) {
             return Cooldown.isRunning(since, age, now);
@@ -34,6 +37,7 @@ final class DialWindow {
     private final Map<PeerAddress, Dial> running = new TreeMap<>();
     private int size = INITIAL;
     private Instant lastSlow = Instant.MIN;
+    private int quickInARow;
 
     boolean hasRoom(Instant now) {
         return running.values().stream()
@@ -61,7 +65,15 @@ final class DialWindow {
     void onVoterHandshake(Duration took, Instant now) {
         if (took.compareTo(QUICK) >= 0) {
             lastSlow = now;
+            quickInARow = 0;
+        } else if (!hasRecovered()) {
+            quickInARow++;
         }
+    }
+
+    /** Whether the latest handshakes with voters were all quick. */
+    boolean hasRecovered() {
+        return quickInARow >= QUICK_TO_RECOVER;
     }
 
     boolean isCongested(Instant now) {

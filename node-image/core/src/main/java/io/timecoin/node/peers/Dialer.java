@@ -24,14 +24,28 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
- * Decides when to dial which address. The node with the lower id dials immediately and retries indefinitely; the other
- * waits a grace period first (protocol.md, Connections). A {@link DialWindow} limits dials to configured addresses;
+ * Decides when to dial which address. A node that starts dials every configured peer. After a failure or a loss, the
+ * node with the higher id waits a grace period longer than the other (protocol.md, Connections).
+ *
+ * <p>A {@link DialWindow} limits dials to configured addresses;
  * learned addresses are tried one at a time, outside the window. A voter whose host is unreachable is redialled without
  * backoff, at one address and within the window; in a large set, the lower id treats a restarting voter so too.
  */
 final class Dialer {
+    /** The schedule that the next dial follows. */
+    private enum Retry {
+        /** This node's own network may not be ready yet. */
+        STARTING,
+        /** The dial or the connection did not reach the peer's process. */
+        UNREACHABLE,
+        BACKOFF
+    }
+
     /** Ten minutes of grace periods; then a peer is dialled even if a faulty voter keeps handshakes slow. */
     private static final int MAX_POSTPONED = 120;
+
+    /** A new Pod's routes, network policies and name server can take a few seconds longer than its process. */
+    private static final int RETRIES_WHILE_STARTING = 5;
 
     private final Duration grace;
     private final LocalNode local;
@@ -47,6 +61,7 @@ final class Dialer {
     /** This node's entries in the peer list. Peers hand them back, and they need not be its listen address. */
     private List<PeerAddress> ownAddresses = List.of();
 
+    private boolean hasMetVoter;
     private boolean hasQueue;
     private boolean isWindowTimerArmed;
 
@@ -90,7 +105,7 @@ final class Dialer {
             } else {
                 DialTarget target = new DialTarget(peer, true, schedule.rank(peer.address()));
                 targets.put(target);
-                scheduleRetry(target, false);
+                scheduleRetry(target, Retry.BACKOFF);
             }
         }
         before.keySet().stream()
@@ -128,6 +143,7 @@ final class Dialer {
     private void dialOrPostpone(DialTarget target) {
         if (!schedule.dialsFirst(target.id)
                 && isCongested(out.now())
+                && !isFirstDialAfterWarmUp(target)
                 && target.postponed++ < MAX_POSTPONED) {
             waitFor(grace, target);
         } else {
@@ -135,6 +151,11 @@ final class Dialer {
             window.onDial(target.address(), out.now());
             dial(target);
         }
+    }
+
+    /** A cold JVM's first handshakes are slow too, and its running peers would redial only after their pause. */
+    private boolean isFirstDialAfterWarmUp(DialTarget target) {
+        return target.failures == 0 && window.hasRecovered();
     }
 
     private void waitFor(Duration delay, DialTarget target) {
@@ -177,7 +198,12 @@ final class Dialer {
             window.onCompleted(session.remote, out.now());
         }
         if (isMember(session.nodeId())) {
+            hasMetVoter = true;
             window.onVoterHandshake(session.age(out.now()), out.now());
+            targets.all()
+                    .filter(target -> target.state == State.WAITING && target.postponed > 0)
+                    .filter(this::isFirstDialAfterWarmUp)
+                    .forEach(this::enqueue);
         }
     }
 
@@ -245,7 +271,21 @@ final class Dialer {
 
     /** Called when a dial fails before its handshake, for example because nothing listens at the address. */
     void onNotConnected(PeerAddress address, String reason) {
-        onDialEnded(address, reason, targets.find(address).filter(this::awaitsDial).isPresent());
+        boolean awaitsDial = targets.find(address).filter(this::awaitsDial).isPresent();
+        onDialEnded(
+                address,
+                reason,
+                unlessStarting(address, awaitsDial ? Retry.UNREACHABLE : Retry.BACKOFF));
+    }
+
+    /** Until this node has met a voter, a dial that does not connect may have failed at this end. */
+    private Retry unlessStarting(PeerAddress address, Retry usual) {
+        return targets.find(address)
+                .filter(target ->
+                        target.wasDialledAlone && target.configured && isMember(target.id))
+                .filter(target -> target.failures < RETRIES_WHILE_STARTING)
+                .map(_ -> Retry.STARTING)
+                .orElse(usual);
     }
 
     /** Whether the peer, once it runs, may postpone its own dial, and so would wait for the end of a backoff. */
@@ -259,19 +299,19 @@ final class Dialer {
 
     /** Called when the handshake of a dial fails. */
     void onFailure(PeerAddress address, String reason) {
-        onDialEnded(address, reason, false);
+        onDialEnded(address, reason, Retry.BACKOFF);
     }
 
     /** Called when a dial or its handshake gets no answer from the host. */
     void onUnanswered(PeerAddress address, String reason) {
-        onDialEnded(address, reason, true);
+        onDialEnded(address, reason, unlessStarting(address, Retry.UNREACHABLE));
     }
 
-    private void onDialEnded(PeerAddress address, String reason, boolean unreachable) {
+    private void onDialEnded(PeerAddress address, String reason, Retry retry) {
         window.onFailed(address);
         targets.find(address)
                 .filter(target -> target.state == State.DIALLING)
-                .ifPresent(target -> failed(target, reason, unreachable));
+                .ifPresent(target -> failed(target, reason, retry));
     }
 
     /** Called after {@link #onFailure} if the peer has given a reason. */
@@ -331,7 +371,7 @@ final class Dialer {
                 target.onFailure(reason);
                 target.failures =
                         Math.max(target.failures + 1, flaps.drops(target.address(), out.now()));
-                scheduleRetry(target, isDeadPath);
+                scheduleRetry(target, isDeadPath ? Retry.UNREACHABLE : Retry.BACKOFF);
             }
         }
     }
@@ -362,26 +402,32 @@ final class Dialer {
 
     private void dial(DialTarget target) {
         target.state = State.DIALLING;
+        target.wasDialledAlone = !hasMetVoter;
         out.add(new PeerEffect.Dial(target.address()));
     }
 
-    private void failed(DialTarget target, String reason, boolean unreachable) {
+    private void failed(DialTarget target, String reason, Retry retry) {
         target.onFailure(reason);
         target.failures++;
         out.add(
                 new PeerReport.DialFailed(
                         target.address(), target.peer.name(), target.failures, reason));
-        scheduleRetry(target, unreachable);
+        scheduleRetry(target, retry);
     }
 
     /** Schedules the next dial of a target without a connection, or discards the target if it was learned. */
-    private void scheduleRetry(DialTarget target, boolean unreachable) {
+    private void scheduleRetry(DialTarget target, Retry retry) {
         if (!target.configured) {
             book.onFailure(target.address());
         }
         if (target.id.filter(connected).isPresent()) {
             target.state = State.CONNECTED;
-        } else if (unreachable && isMember(target.id) && targets.isBestAddress(target)) {
+        } else if (retry == Retry.STARTING) {
+            target.unanswered++;
+            waitFor(schedule.delayWhileStarting(target), target);
+        } else if (retry == Retry.UNREACHABLE
+                && isMember(target.id)
+                && targets.isBestAddress(target)) {
             target.unanswered++;
             waitFor(schedule.delayWhileUnreachable(target, members.size()), target);
         } else if (!target.configured) {

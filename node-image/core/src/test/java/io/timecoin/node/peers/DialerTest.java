@@ -31,10 +31,20 @@ class DialerTest {
     }
 
     @Test
-    void theHigherIdDialsOnlyAfterTheGracePeriod() {
+    void theHigherIdDialsAtOnceWhenItStarts() {
         higher.configure(Actors.configured(actors.lowest));
 
-        higher.pass(GRACE.minusMillis(1));
+        assertThat(higher.dials()).containsExactly(lowest);
+    }
+
+    @Test
+    void theHigherIdRedialsOnlyAfterTheBackoffAndTheGracePeriod() {
+        loseTheLowestAtTheHigher();
+        Duration backoff =
+                new DialSchedule(actors.highest.id(), PeerSettings.defaults())
+                        .delay(lowest, Optional.empty(), 1);
+
+        higher.pass(backoff.plus(GRACE).minusMillis(1));
         assertThat(higher.dials()).isEmpty();
         higher.pass(Duration.ofMillis(1));
 
@@ -42,14 +52,38 @@ class DialerTest {
     }
 
     @Test
-    void theHigherIdDoesNotDialAPeerThatCame() {
-        higher.configure(Actors.configured(actors.lowest));
+    void theHigherIdDoesNotRedialAPeerThatCame() {
+        loseTheLowestAtTheHigher();
         actors.dialIn(higher, actors.lowest);
 
-        higher.pass(GRACE.multipliedBy(3));
+        higher.pass(GRACE.multipliedBy(5));
 
         assertThat(higher.dials()).isEmpty();
         assertThat(higher.snapshot().missing()).isEmpty();
+    }
+
+    private void loseTheLowestAtTheHigher() {
+        higher.configure(Actors.configured(actors.lowest));
+        higher.lose(actors.answerDial(higher, actors.lowest));
+        higher.forgetEffects();
+    }
+
+    @Test
+    void aNodeThatHasMetNoVoterRetriesFiveTimesBeforeItsFirstBackoff() {
+        lower.configure(Actors.configured(actors.highest));
+
+        for (int millis : new int[] {1_000, 1_000, 1_000, 1_000, 1_000, 10_000}) {
+            assertRedialsAfterAbout(Duration.ofMillis(millis));
+        }
+    }
+
+    private void assertRedialsAfterAbout(Duration wait) {
+        lower.forgetEffects();
+        lower.step(new PeerEvent.DialFailed(highest, "connection refused"));
+        lower.pass(wait.multipliedBy(749).dividedBy(1_000));
+        assertThat(lower.dials()).doesNotContain(highest);
+        lower.pass(wait.multipliedBy(502).dividedBy(1_000));
+        assertThat(lower.dials()).containsOnlyOnce(highest);
     }
 
     @Test
@@ -72,15 +106,11 @@ class DialerTest {
 
     @Test
     void failedDialsAreRepeatedForEverWithDoublingWaitsUpToTheLongest() {
+        lower.lose(actors.dialIn(lower, actors.middle));
         lower.configure(Actors.configured(actors.highest));
 
         for (int seconds : new int[] {10, 20, 40, 80, 80, 80, 80, 80}) {
-            lower.forgetEffects();
-            lower.step(new PeerEvent.DialFailed(highest, "connection refused"));
-            lower.pass(Duration.ofMillis(seconds * 749L));
-            assertThat(lower.dials()).isEmpty();
-            lower.pass(Duration.ofMillis(seconds * 502L));
-            assertThat(lower.dials()).containsExactly(highest);
+            assertRedialsAfterAbout(Duration.ofSeconds(seconds));
         }
         assertThat(lower.snapshot().missing())
                 .containsExactly(

@@ -47,10 +47,7 @@ class PeerMeshSimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void everyoneDiallingEveryoneAtOnceLeavesOneConnectionForEachPairWithoutAGap(long seed) {
-        PeerSimulation simulation =
-                simulation(
-                        seed,
-                        new PeerSettingsBuilder().directionGrace(Duration.ofNanos(1)).build());
+        PeerSimulation simulation = simulation(seed, PeerSettings.defaults());
 
         simulation.startAll(Duration.ofNanos(1));
         simulation.run(TIME_TO_HEAL);
@@ -64,9 +61,7 @@ class PeerMeshSimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void ofTwoConnectionsTheOneThatTheLowerIdDialledStays(long seed) {
-        PeerSettings settings =
-                new PeerSettingsBuilder().directionGrace(Duration.ofNanos(1)).build();
-        PeerSimulation simulation = new PeerSimulation(seed, 3, settings, LATENCY);
+        PeerSimulation simulation = new PeerSimulation(seed, 3, PeerSettings.defaults(), LATENCY);
 
         simulation.startAll(Duration.ofNanos(1));
         simulation.run(TIME_TO_HEAL);
@@ -156,6 +151,7 @@ class PeerMeshSimulationTest {
 
     private static Hash digestOfARun(long seed) {
         PeerSimulation simulation = simulation(seed, PeerSettings.defaults());
+        simulation.keepDigest();
         simulation.startAll(Duration.ofSeconds(2));
         for (int i = 0; i < 20; i++) {
             simulation.run(simulation.randomUpTo(Duration.ofSeconds(5)));

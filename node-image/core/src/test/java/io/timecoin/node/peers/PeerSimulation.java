@@ -31,7 +31,8 @@ final class PeerSimulation {
     private final PeerSettings settings;
     private final Duration maxLatency;
     private BiPredicate<SimulatedNode, SimulatedNode> canDial = (from, to) -> true;
-    private Hash digest = Hash.ZERO;
+    private BiPredicate<SimulatedNode, SimulatedNode> isRejected = (from, to) -> false;
+    private Optional<Hash> digest = Optional.empty();
 
     PeerSimulation(long seed, int size, PeerSettings settings, Duration maxLatency) {
         this.random = new Random(seed);
@@ -45,6 +46,11 @@ final class PeerSimulation {
     /** Decides which dials arrive; the others time out. */
     void reachability(BiPredicate<SimulatedNode, SimulatedNode> rule) {
         canDial = rule;
+    }
+
+    /** Decides which dials are refused although the peer listens, as by a network policy. */
+    void rejection(BiPredicate<SimulatedNode, SimulatedNode> rule) {
+        isRejected = rule;
     }
 
     /** Starts every node at a random moment within this time. */
@@ -90,13 +96,20 @@ final class PeerSimulation {
                 .toList();
     }
 
-    /** Returns the digest of all effects so far. */
+    /** Begins to hash all effects, which would take most of the time of a large run. */
+    void keepDigest() {
+        digest = Optional.of(Hash.ZERO);
+    }
+
+    /** Returns the digest of all effects since {@link #keepDigest}. */
     Hash digest() {
-        return digest;
+        return digest.orElseThrow();
     }
 
     void record(SimulatedNode node, PeerEffect effect) {
-        digest = Sha256.hash(digest.bytes(), Bytes.utf8(clock.now() + node.name + effect));
+        digest =
+                digest.map(before ->
+                        Sha256.hash(before.bytes(), Bytes.utf8(clock.now() + node.name + effect)));
     }
 
     void dial(SimulatedNode from, int life, PeerAddress address) {
@@ -112,7 +125,7 @@ final class PeerSimulation {
         clock.after(
                 latency(),
                 () -> {
-                    if (to.isUp()) {
+                    if (to.isUp() && !isRejected.test(from, to)) {
                         new SimulatedLink(this, from, life, to).open(address);
                     } else {
                         clock.after(latency(), () -> from.dialFailed(life, address, "refused"));

@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.peers.SimulatedLink.End;
+import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.peers.api.LocalNode;
@@ -34,6 +35,7 @@ final class SimulatedNode {
     private final Timers<PeerTimer> timers;
     private final SortedMap<NodeId, ConnectionId> announced = new TreeMap<>();
     private Optional<PeerTable> table = Optional.empty();
+    private boolean waitsToBeDialled;
     private int life;
     private long nextConnection = 1;
     private int announcements;
@@ -44,6 +46,14 @@ final class SimulatedNode {
         this.address = address;
         this.signer = simulation.keys.signer(name);
         this.timers = new Timers<>(simulation.clock);
+    }
+
+    /**
+     * Gives the node the schedule of release 1.5.0, which dials lower IDs only after the grace period. It is told of no
+     * voters, so every retry waits for the backoff.
+     */
+    void keepTheOldSchedule() {
+        waitsToBeDialled = true;
     }
 
     /** Starts a new process, unless the node is up. */
@@ -62,11 +72,30 @@ final class SimulatedNode {
                         simulation.clock.now().toEpochMilli(),
                         List.of(),
                         Optional.of(address));
-        table =
-                Optional.of(
-                        new PeerTable(
-                                simulation.settings(), local, simulation.keys, simulation.ids()));
-        step(new PeerEvent.PeersConfigured(simulation.configuration()));
+        List<NodeId> voters = waitsToBeDialled ? List.of() : simulation.ids();
+        table = Optional.of(new PeerTable(simulation.settings(), local, simulation.keys, voters));
+        if (waitsToBeDialled) {
+            configureLowerIdsLate(local.id());
+        } else {
+            step(new PeerEvent.PeersConfigured(simulation.configuration()));
+        }
+    }
+
+    private void configureLowerIdsLate(NodeId own) {
+        List<ConfiguredPeer> all = simulation.configuration();
+        step(
+                new PeerEvent.PeersConfigured(
+                        all.stream()
+                                .filter(peer -> own.compareTo(peer.id().orElseThrow()) < 0)
+                                .toList()));
+        int started = life;
+        simulation.clock.after(
+                simulation.settings().directionGrace(),
+                () -> {
+                    if (isUp() && life == started) {
+                        step(new PeerEvent.PeersConfigured(all));
+                    }
+                });
     }
 
     /** Kills the process; its operating system resets the connections. */

@@ -14,6 +14,7 @@ import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ class UnreachableVotersTest {
     void aVoterBehindADeadPathIsDialledEverySecondByEitherSide() {
         RunningTable higher = actors.table(actors.highest);
         higher.configure(Actors.configured(actors.lowest));
-        PeerEvent event = new PeerEvent.PathLost(actors.dialIn(higher, actors.lowest));
+        PeerEvent event = new PeerEvent.PathLost(actors.answerDial(higher, actors.lowest));
 
         for (int i = 0; i < 100; i++) {
             assertThat(dialsSoonAfter(higher, event))
@@ -129,6 +130,7 @@ class UnreachableVotersTest {
                         voters.getFirst(),
                         PeerSettings.defaults(),
                         voters.stream().map(LocalNode::id).toList());
+        actors.dialIn(large, voters.getLast());
         large.configure(voters.stream().map(Actors::configured).toArray(ConfiguredPeer[]::new));
 
         int answered = 0;
@@ -187,12 +189,36 @@ class UnreachableVotersTest {
         assertThat(lower.dials()).isEmpty();
     }
 
-    /** Returns a table that has dialled its only configured peer. */
+    @Test
+    void inALargeSetTheHigherIdPostponesItsFirstDialOnlyUntilHandshakesAreQuickAgain() {
+        RunningTable higher =
+                actors.table(
+                        actors.highest,
+                        PeerSettings.defaults(),
+                        hundredVoters(actors.highest, actors.lowest));
+        LocalNode slow = actors.node("voter-2", 1);
+        ConfiguredPeer first = new ConfiguredPeer(Optional.empty(), Actors.address(slow), "");
+        higher.configure(first);
+        ConnectionId id = higher.connected(first.address());
+        higher.pass(Duration.ofSeconds(2));
+        actors.answer(higher, id, slow);
+        higher.forgetEffects();
+
+        higher.configure(first, Actors.configured(actors.lowest));
+        for (int i = 0; i < DialWindow.QUICK_TO_RECOVER; i++) {
+            assertThat(higher.dials()).isEmpty();
+            actors.dialIn(higher, actors.node("voter-" + (3 + i), 1));
+        }
+
+        assertThat(higher.dials()).containsExactly(Actors.address(actors.lowest));
+    }
+
+    /** Returns a table that has met a voter, and then dialled its only configured peer. */
     private RunningTable amongHundredVoters(LocalNode local, LocalNode peer) {
         RunningTable large =
                 actors.table(local, PeerSettings.defaults(), hundredVoters(local, peer));
+        actors.dialIn(large, actors.node("voter-2", 1));
         large.configure(Actors.configured(peer));
-        large.pass(PeerSettings.defaults().directionGrace());
         return large;
     }
 
@@ -211,7 +237,7 @@ class UnreachableVotersTest {
             table.step(new PeerEvent.DialFailed(address, "connection refused"));
             table.pass(PAUSE_OF_HUNDRED);
         }
-        return table.dials().size();
+        return Collections.frequency(table.dials(), address);
     }
 
     @Test

@@ -64,7 +64,7 @@ class EncryptedSocketsTest {
     }
 
     @Test
-    void fourNodesHaveSixEncryptedConnectionsAfterOneHandshakeEach() throws Exception {
+    void fourNodesHaveSixEncryptedConnections() throws Exception {
         List<TableNode> nodes =
                 connected(
                         Encryption.PREFERRED,
@@ -76,8 +76,21 @@ class EncryptedSocketsTest {
             node.await(isComplete(3));
             PeersSnapshot snapshot = node.snapshot();
             assertThat(snapshot.peers()).allMatch(peer -> peer.peer().encrypted());
-            assertThat(snapshot.counters().begun()).isEqualTo(3);
             assertThat(snapshot.counters().failed()).isZero();
+        }
+    }
+
+    @Test
+    void anEncryptedConnectionTakesOneHandshake() throws Exception {
+        TableNode dialer = node(0, Encryption.PREFERRED);
+        TableNode acceptor = node(1, Encryption.REQUIRED);
+
+        dialer.configure(List.of(acceptor.asPeer()));
+
+        for (TableNode node : List.of(dialer, acceptor)) {
+            node.await(isComplete(1));
+            assertThat(node.snapshot().peers()).allMatch(peer -> peer.peer().encrypted());
+            assertThat(node.snapshot().counters().begun()).isEqualTo(1);
         }
     }
 

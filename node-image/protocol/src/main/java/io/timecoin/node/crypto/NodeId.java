@@ -1,6 +1,6 @@
 package io.timecoin.node.crypto;
 
-/** A node's identity: the SHA-256 of its public key. Of two peers, the one with the lower ID dials. */
+/** A node's identity: the SHA-256 of its public key. Of two peers, the one with the lower ID redials first. */
 public record NodeId(Bytes bytes) implements Comparable<NodeId> {
     /** Length in bytes. */
     public static final int LENGTH = 32;

@@ -92,7 +92,7 @@ public enum Setting {
     DIAL_BACKOFF_INITIAL(
             "dialBackoffInitial",
             "10s",
-            "Backoff after the first failed dial; it doubles with each failure."),
+            "Backoff after the first failed dial; it doubles with each failure. A node that starts dials at once."),
     DIAL_BACKOFF_MAX("dialBackoffMax", "80s", "Maximum dial backoff."),
     PING_INTERVAL("pingInterval", "30s", "Time between pings on a connection."),
     CONSENSUS_PROPOSE(

@@ -52,13 +52,6 @@ public final class NodeYaml {
         return this;
     }
 
-    /** Sets a value unless the file has one. */
-    public NodeYaml setDefault(Setting setting, String value) {
-        return settings.at("/" + setting.key().replace('.', '/')).isMissingNode()
-                ? set(setting, value)
-                : this;
-    }
-
     /** Makes the node fetch the genesis from its peers and verify the trusted block. */
     NodeYaml join(JoinSpec join) {
         Setting.putJoinInto(

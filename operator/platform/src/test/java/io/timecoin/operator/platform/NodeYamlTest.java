@@ -57,8 +57,7 @@ class NodeYamlTest {
     void whatAPersonHasSetIsKept() {
         NodeYaml file =
                 NodeYaml.parse("{rpc: {listen: a, callsPerSecond: 5}, dialBackoffMax: 9s}")
-                        .set(Setting.RPC_LISTEN, "a")
-                        .setDefault(Setting.DIAL_BACKOFF_MAX, "2s");
+                        .set(Setting.RPC_LISTEN, "a");
 
         assertThat(file.isChanged()).isFalse();
         assertThat(file.set(Setting.RPC_LISTEN, "b").isChanged()).isTrue();

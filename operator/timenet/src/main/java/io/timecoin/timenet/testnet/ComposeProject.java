@@ -146,9 +146,7 @@ public final class ComposeProject {
                         Map.entry(Setting.PEERS_FILE, SETTINGS + "peers.yaml"),
                         Map.entry(Setting.RPC_LISTEN, "0.0.0.0:" + type.rpcPort()),
                         Map.entry(Setting.RPC_TOKEN_FILE, SETTINGS + "rpc.token"),
-                        Map.entry(Setting.STOP_TIMEOUT, STOP_TIMEOUT),
-                        Map.entry(Setting.DIAL_BACKOFF_INITIAL, "250ms"),
-                        Map.entry(Setting.DIAL_BACKOFF_MAX, "2s"));
+                        Map.entry(Setting.STOP_TIMEOUT, STOP_TIMEOUT));
         return settings.writeTo(NodeYaml.empty(), inContainer).render();
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The limits and timeouts of the peer table.
  *
  * @param handshakeTimeout from opening a connection to completing its handshake (protocol.md, Reference nodes)
- * @param directionGrace how long the node with the higher id waits for the other to dial
+ * @param directionGrace how much longer than the other the node with the higher id waits before it redials
  * @param encryption off by default; a caller whose sockets support TLS enables it
  */
 public record PeerSettings(

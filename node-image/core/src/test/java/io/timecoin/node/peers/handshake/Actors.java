@@ -125,7 +125,11 @@ public final class Actors {
     }
 
     public ConnectionId answerDial(RunningTable table, PeerAddress dialled, LocalNode peer) {
-        ConnectionId id = table.connected(dialled);
+        return answer(table, table.connected(dialled), peer);
+    }
+
+    /** Answers the handshake that the table has begun on a connection. */
+    public ConnectionId answer(RunningTable table, ConnectionId id, LocalNode peer) {
         NodeHello hello = table.sent(id, Handshake.class).getFirst().node().orElseThrow();
         table.receive(id, rulesOf(peer).answer(peerNonce(id), hello, new LinkState.Plain()));
         return id;

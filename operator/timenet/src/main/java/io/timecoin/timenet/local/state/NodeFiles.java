@@ -2,7 +2,6 @@ package io.timecoin.timenet.local.state;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
-import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.Setting;
@@ -18,14 +17,6 @@ import java.util.Map;
 
 /** Writes each node's configuration file, and the shared lists of peers, endorsements and recoveries. */
 public final class NodeFiles {
-    /** Short backoffs suit one machine, where peers are up or will be within seconds. */
-    private static final String FIRST_DIAL_BACKOFF = "250ms";
-
-    private static final int SMALL_NETWORK_MAX_BACKOFF_SECONDS = 2;
-
-    /** The maximum backoff grows with the network, so that each node redials about this many times a second at most. */
-    private static final int REDIALS_PER_SECOND = 10;
-
     private NodeFiles() {}
 
     /** Writes the network's settings into a node's configuration file, and keeps those that the user added. */
@@ -44,20 +35,12 @@ public final class NodeFiles {
                         Map.entry(Setting.RPC_LISTEN, local(rpcPort)),
                         Map.entry(Setting.PEERS_FILE, network.peers().toString()));
         NodeYaml settings = read(node.configuration()).set(Setting.NAME, node.name());
-        new SpecSettings(spec)
-                .writeTo(settings, onThisMachine)
-                .setDefault(Setting.DIAL_BACKOFF_INITIAL, FIRST_DIAL_BACKOFF)
-                .setDefault(Setting.DIAL_BACKOFF_MAX, maxDialBackoff(spec));
+        new SpecSettings(spec).writeTo(settings, onThisMachine);
         StateFiles.readText(network.advertised())
                 .ifPresent(host -> advertise(settings, host.strip(), p2pPort));
         if (settings.isChanged()) {
             StateFiles.writeText(node.configuration(), settings.render());
         }
-    }
-
-    private static String maxDialBackoff(TimeNetworkSpec spec) {
-        int nodes = spec.masternodes().stream().mapToInt(MasternodePool::replicas).sum();
-        return Math.max(SMALL_NETWORK_MAX_BACKOFF_SECONDS, nodes / REDIALS_PER_SECOND) + "s";
     }
 
     private static void advertise(NodeYaml settings, String host, int port) {

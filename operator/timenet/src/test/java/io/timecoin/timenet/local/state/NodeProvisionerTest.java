@@ -31,8 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeProvisionerTest {
     @TempDir private Path folder = Path.of("");
@@ -133,10 +131,8 @@ class NodeProvisionerTest {
         Path settings = network.node("gold-0").configuration();
         Files.writeString(
                 settings,
-                Files.readString(settings)
-                                .replace("p2p:\n", "p2p:\n  encryption: required\n")
-                                .replace("dialBackoffMax: \"2s\"", "dialBackoffMax: \"9s\"")
-                        + "keepBlocks: 100000\n");
+                Files.readString(settings).replace("p2p:\n", "p2p:\n  encryption: required\n")
+                        + "keepBlocks: 100000\ndialBackoffMax: 9s\n");
 
         new NodeProvisioner(network, new PortBlock(24_300))
                 .prepare(TestNetworks.withImage("time-node:1.0.0"));
@@ -145,20 +141,13 @@ class NodeProvisionerTest {
                 .contains("encryption: \"required\"", "keepBlocks: 100000", "\"9s\"", ":24351");
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 2s", "97, 10s"})
-    void theNodesOfALargeNetworkRedialLessOften(int goldReplicas, String maxBackoff) {
+    @Test
+    void localNodesDialAsOthersDo() throws IOException {
         NetworkFolder network = network();
-        String yaml =
-                TestNetworks.YAML.replace("tier: Gold", "tier: Gold, replicas: " + goldReplicas);
-        NodeFolder node = network.node("gold-0");
 
-        NodeFiles.writeConfiguration(
-                network, TimeNetworkCodec.parse(yaml).getSpec(), node, 24_101, 24_151);
+        prepare(network);
 
-        assertThat(node.configuration())
-                .content()
-                .contains("dialBackoffMax: \"" + maxBackoff + "\"");
+        assertThat(network.node("gold-0").configuration()).content().doesNotContain("dialBackoff");
     }
 
     @Test
