@@ -224,7 +224,13 @@ public record Terminal(
 
     /** Returns the width in characters that output should keep to; {@link Table#UNLIMITED} unless it is a terminal. */
     public int width() {
-        return interactive ? Screen.size().columns() : Table.UNLIMITED;
+        if (interactive) {
+            return Screen.size().columns();
+        }
+        // Standard output may be a terminal although the input is a pipe.
+        return prompter.isPresent() && out instanceof CheckedOutput
+                ? Screen.columnsOf(1).orElse(Table.UNLIMITED)
+                : Table.UNLIMITED;
     }
 
     /** Prints a line of data to standard output as it is. */

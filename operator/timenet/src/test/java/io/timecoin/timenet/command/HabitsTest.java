@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.timecoin.cli.PseudoTerminal;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.timenet.Timenet;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +181,17 @@ class HabitsTest {
                         new ManagedRecovery(home.context, network, WaitLimit.DEFAULT)
                                 .stoppedAmong(silent))
                 .containsExactly("gold-0");
+    }
+
+    @Tag("slow")
+    @Test
+    void aTerminalGetsFittedOutputEvenIfTheInputIsAPipe() throws IOException {
+        PseudoTerminal.launcher(folder.resolve("timenet"), Timenet.class);
+        String line = "stty cols 40 rows 24; true | ./timenet ls; ./timenet ls | cat";
+
+        try (PseudoTerminal terminal = new PseudoTerminal(folder, line)) {
+            assertThat(terminal.finish()).containsSubsequence("where:", "VERSION  WHERE");
+        }
     }
 
     private void addImage(String name) throws IOException {

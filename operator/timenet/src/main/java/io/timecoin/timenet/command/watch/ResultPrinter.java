@@ -1,5 +1,6 @@
 package io.timecoin.timenet.command.watch;
 
+import io.timecoin.cli.Table;
 import io.timecoin.cli.Terminal;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.text.RolloutText;
@@ -15,7 +16,7 @@ public record ResultPrinter(Terminal terminal, NetworkClient network) {
     /** Reports a network that has come up. */
     public void running() {
         printOverview();
-        if (terminal.interactive()) {
+        if (isShown()) {
             terminal.printText(summary());
         }
         terminal.printText(network.hint());
@@ -23,7 +24,7 @@ public record ResultPrinter(Terminal terminal, NetworkClient network) {
 
     /** Reports a change that is held. The reason names the next step. */
     void held(String reason) {
-        if (terminal.interactive()) {
+        if (isShown()) {
             printOverview();
             terminal.printText(network.hint());
             terminal.print("");
@@ -37,7 +38,7 @@ public record ResultPrinter(Terminal terminal, NetworkClient network) {
 
     /** Reports the end of a rollout. On a terminal, its events have named each masternode already. */
     public void rolledOut(String result) {
-        if (terminal.interactive()) {
+        if (isShown()) {
             printSection(network.report().notices());
             terminal.printText(result);
             terminal.printText(
@@ -48,8 +49,12 @@ public record ResultPrinter(Terminal terminal, NetworkClient network) {
         }
     }
 
+    private boolean isShown() {
+        return terminal.width() != Table.UNLIMITED;
+    }
+
     private void printOverview() {
-        if (terminal.interactive()) {
+        if (isShown()) {
             printSection(network.report().body(terminal.width()));
         } else {
             network.report().print(terminal);
