@@ -52,14 +52,6 @@ class CiJobPageTest {
             sha256sum *.tar.gz > SHA256SUMS
             """;
 
-    private static final String KUBECONFIG =
-            """
-            current-context: ci
-            contexts: [{name: ci, context: {cluster: stub, user: ci, namespace: another}}]
-            clusters: [{name: stub, cluster: {server: "%s"}}]
-            users: [{name: ci, user: {token: for-a-test}}]
-            """;
-
     private final Path folder;
     private final JsonNode role;
     private final StubCluster cluster;
@@ -81,7 +73,7 @@ class CiJobPageTest {
         server.start();
         assumeTrue(bash("type curl jq", "").exitCode() == 0, "no curl or no jq in PATH");
         assertThat(bash(PACK, "").exitCode()).isZero();
-        Files.writeString(folder.resolve("kubeconfig"), KUBECONFIG.formatted(address()));
+        Files.writeString(folder.resolve("kubeconfig"), kubeconfig());
     }
 
     @AfterEach
@@ -170,6 +162,17 @@ class CiJobPageTest {
                 .filter(block -> block.contains(containing))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Its context has another namespace than the job. */
+    private String kubeconfig() {
+        return """
+        current-context: ci
+        contexts: [{name: ci, context: {cluster: stub, user: ci, namespace: another}}]
+        clusters: [{name: stub, cluster: {server: "%s"}}]
+        users: [{name: ci, user: {token: for-a-test}}]
+        """
+                .formatted(address());
     }
 
     private String address() {
