@@ -32,6 +32,7 @@ class LauncherTest {
             echo "mvn $*" >>"$CALLS"
             [ ! -e "$CALLS.fail" ] || { echo "cannot find symbol"; exit 1; }
             mkdir -p operator/timenet/target/lib node-image/time-cli/target/lib node-image/node/target/lib
+            touch node-image/node/target/lib/b.jar node-image/node/target/lib/Z.jar
             mkdir -p node-image/node/target/native
             echo "build $BUILD" >node-image/node/target/native/library.so
             echo "build $BUILD" >node-image/node/target/time-node.jar
@@ -161,7 +162,8 @@ class LauncherTest {
             assertThat(takeCalls())
                     .contains(
                             "java -Djava.library.path=" + files.resolve("native"),
-                            "java %s/time-node.jar:%s/lib/*".formatted(files, files));
+                            "java %1$s/time-node.jar:%1$s/lib/Z.jar:%1$s/lib/b.jar"
+                                    .formatted(files));
 
             touchLater(checkout.resolve("operator/timenet/src/main/A.java"));
             launch(Map.of("BUILD", "2"), "jdk 25", "ls");
