@@ -14,13 +14,12 @@ spec:
       tier: Gold
       replicas: 4
       resources:
-        requests: {cpu: 500m, memory: 1Gi}
-        limits: {memory: 1Gi}
+        requests: {cpu: 500m, memory: 512Mi}
+        limits: {memory: 512Mi}
       env:
         - name: _JAVA_OPTIONS
-          # The heap and its young generation; then the C2 compiler, limited so that it finishes sooner (decision 23).
+          # The C2 compiler, limited so that it finishes sooner (decision 23).
           value: >-
-            -Xms426m -Xmx426m -Xmn160m -XX:+AlwaysPreTouch
             -XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600
             -XX:LoopOptsCount=5 -XX:-UseSuperWord -XX:LoopUnrollLimit=0 -XX:TypeProfileLevel=0 -XX:Tier4LoadFeedback=1000
             -XX:Tier4InvocationThreshold=3000 -XX:Tier4MinInvocationThreshold=300 -XX:Tier4CompileThreshold=6000
