@@ -12,6 +12,3 @@ spec:
     - name: gold
       tier: Gold
       replicas: 4
-      env:
-        # An image that is built for a test cluster has an AOT cache, and a released one has none.
-        - {name: _JAVA_OPTIONS, value: "-XX:AOTMode=off"}

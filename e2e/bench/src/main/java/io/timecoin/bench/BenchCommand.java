@@ -32,6 +32,7 @@ public final class BenchCommand {
                 .addSubcommand(new BenchTestnet(context))
                 .addSubcommand(new BenchNode(context))
                 .addSubcommand(new BenchRollout(context))
+                .addSubcommand(new BenchUpgrade(context))
                 .addSubcommand(new BenchMoney(context))
                 .addSubcommand(new BenchCpu(context))
                 .addSubcommand(new BenchFullBlock(context))

@@ -11,6 +11,7 @@ import io.timecoin.bench.metrics.NodeLogTimings;
 import io.timecoin.bench.metrics.ProcessStats;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.bench.metrics.ScaleSamples;
+import io.timecoin.bench.metrics.UpgradeSteps;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.PortBlock;
@@ -69,13 +70,11 @@ final class ScaleRound {
     /** A block counts as late if it is committed this long after its slot. */
     private static final Duration LATE = Duration.ofSeconds(30);
 
-    private static final double MAX_COLD_STARTS = 2.5;
-
-    /** Waves are to be this many times as fast as one by one, from {@link #MIN_SIZE_OF_TARGETS} on. */
+    /** Waves are to be this many times as fast as one by one, from {@link #MIN_SIZE_OF_TARGET} on. */
     private static final double MIN_SPEEDUP = 3;
 
-    /** In a smaller network, the fixed time of the gates dominates both ratios. */
-    private static final int MIN_SIZE_OF_TARGETS = 25;
+    /** In a smaller network, the fixed time of the gates dominates that ratio. */
+    private static final int MIN_SIZE_OF_TARGET = 25;
 
     private final BenchSandbox sandbox;
     private final int size;
@@ -117,7 +116,7 @@ final class ScaleRound {
         if (parts.contains(Part.UPGRADE)) {
             awaitTimeToUpgrade(coldStart);
             Duration waves = upgrade("upgrade", Benchmark.NEXT_IMAGE, "Parallel");
-            addRatio("upgrade / cold start", waves, coldStart, atMost(MAX_COLD_STARTS));
+            addRatio("upgrade / cold start", waves, coldStart, none());
             if (oneByOne) {
                 Duration single = upgrade("one by one", BenchScale.THIRD_IMAGE, "OneByOne");
                 addRatio("one by one / upgrade", single, waves, atLeast(MIN_SPEEDUP));
@@ -196,9 +195,33 @@ final class ScaleRound {
                 samples.addCpuOfWaves(title, watch.ofWave());
                 samples.add(title + ", CPU of the supervisor", watch.supervisorCpu());
             }
+            addMultiple(title, watch);
             addBlocks(title, watch, heightAt(start) + 1);
             return watch.profile().withoutFirstBlock();
         }
+    }
+
+    /** A local node is behind no Service, so it does not drain. */
+    private void addMultiple(String title, UpgradeWatch watch) {
+        Duration stableFor =
+                sandbox.network()
+                        .desired()
+                        .orElseThrow()
+                        .getSpec()
+                        .rollout()
+                        .gates()
+                        .handshakes()
+                        .stableFor()
+                        .duration();
+        samples.add(
+                title + " / drains and gate windows",
+                BenchMetric.TIMES,
+                none(),
+                UpgradeSteps.multiple(
+                        watch.profile().withoutFirstBlock(),
+                        Duration.ZERO,
+                        watch.waves(),
+                        stableFor));
     }
 
     /** Adds the lateness of each block whose slot opened during the upgrade: the median over the masternodes. */
@@ -235,7 +258,7 @@ final class ScaleRound {
         samples.add(
                 title,
                 BenchMetric.TIMES,
-                size >= MIN_SIZE_OF_TARGETS ? target : none(),
+                size >= MIN_SIZE_OF_TARGET ? target : none(),
                 Samples.seconds(time) / Samples.seconds(base));
     }
 

@@ -41,6 +41,7 @@ final class UpgradeWatch implements AutoCloseable {
     private final Map<ProcessHandle, Duration> cpuTimes = new HashMap<>();
     private Duration supervisorCpu = Duration.ZERO;
     private boolean hasPassed;
+    private int waves;
 
     UpgradeWatch(NetworkFolder network, PortBlock ports, String image, Clock clock) {
         this.network = network;
@@ -72,6 +73,7 @@ final class UpgradeWatch implements AutoCloseable {
                             .formatted(rollout.get().wave(), rollout.get().failure()));
         }
         hasPassed = rollout.filter(latest -> latest.step() != RolloutStep.UPGRADING).isPresent();
+        waves = Math.max(waves, rollout.map(RolloutStatus::wave).orElse(0));
 
         Instant now = clock.instant();
         Duration ofSupervisor = cpuSinceLastPoll(supervisor());
@@ -93,6 +95,11 @@ final class UpgradeWatch implements AutoCloseable {
 
     boolean hasPassed() {
         return hasPassed;
+    }
+
+    /** Returns how many waves have started. */
+    int waves() {
+        return waves;
     }
 
     WaveProfile profile() {

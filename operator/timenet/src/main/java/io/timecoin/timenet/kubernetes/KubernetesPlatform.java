@@ -61,7 +61,8 @@ public final class KubernetesPlatform implements Platform {
                 .orElse(DEFAULT_NAMESPACE);
     }
 
-    private KubernetesClient client() {
+    /** Returns the connection to the cluster, which this platform closes. */
+    public KubernetesClient client() {
         KubernetesClient connected = client;
         if (connected == null) {
             connected = cluster.connect(context);
