@@ -149,7 +149,7 @@
       <!--
         Unpacks this platform's native libraries into target/native, so that startup is faster and the root file system
         can be read-only. All native libraries but those for macOS are then removed from the jars. The crypto provider's
-        jar signature is removed too: signed classes are verified one by one and are left out of the AOT cache, and
+        jar signature is removed too: signed classes are verified one by one and are left out of the startup cache, and
         OpenJDK does not require a signature provider to be signed.
       -->
       <plugin>
@@ -185,7 +185,7 @@
                          modificationtime="${project.build.outputTimestamp}">
                       <zipfileset src="${lib}/@{jar}" excludes="**/*.so,META-INF/PROVIDER.*"/>
                     </zip>
-                    <!-- An AOT cache is valid only while the jars keep their modification times. -->
+                    <!-- A startup cache is valid only while the jars keep their modification times. -->
                     <touch file="${project.build.directory}/stripped.jar"
                            datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssXXX"/>
                     <move file="${project.build.directory}/stripped.jar" tofile="${lib}/@{jar}"

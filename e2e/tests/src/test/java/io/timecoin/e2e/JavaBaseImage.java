@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A substitute for a public Java base image, built from this machine's Java runtime and C libraries. It contains no product files. */
 final class JavaBaseImage {
-    private static final String JAVA_HOME = "/opt/java/openjdk";
+    static final String JAVA_HOME = "/opt/java/openjdk";
     private static final FilePermissions EXECUTABLE = FilePermissions.fromOctalString("755");
 
     /** A resolved library in the output of {@code ldd}. */

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** This build's images, shared by all tests of a run because a node's AOT training run is slow. */
+/** This build's images, shared by all tests of a run because writing their startup caches is slow. */
 public final class SharedImages {
     /** The tag is specific to the tests, so that loading it into Docker overwrites no other image. */
     public static final String TESTNET = "time-testnet:1.6.0-containers";
@@ -78,7 +78,7 @@ public final class SharedImages {
         return new ImageArchives(machine()).build(ImageReference.parse(image), settings);
     }
 
-    /** Copies the Java runtime and the AOT caches, which take most of the build time, for a test that builds its own images. */
+    /** Copies the Java runtime and the startup caches, which take most of the build time, for a test that builds its own images. */
     static void copyCachesTo(Timenet timenet) throws IOException {
         productArchives();
         timenet.copyImages(ofNodes(), ".caches");

@@ -9,6 +9,7 @@ import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
+import io.timecoin.timenet.image.StartupCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import picocli.CommandLine;
@@ -122,7 +124,26 @@ record HostPackages(
                 file.setValue(new PackageEntry.Copy(nativeCode.shippable(source)));
             }
         }
+        if (architecture.isThisMachine()) {
+            addStartupCache(files, java, nativeCode);
+        }
         return files;
+    }
+
+    /** The cache is for the class path of the launcher, and for jars with the time that they have in the package. */
+    private void addStartupCache(
+            SortedMap<String, PackageEntry> files, Path java, NativeCode nativeCode)
+            throws IOException {
+        Path folder = work.resolve("node");
+        Distribution node =
+                Distribution.ofCheckout(context.requireCheckout())
+                        .shipped(nativeCode, folder, Optional.of(time));
+        Path cache = folder.resolve("cache");
+        if (new StartupCache(
+                        java.toAbsolutePath().resolve("bin/java"), context.terminal()::printErr)
+                .write(folder, node.jars(), node.jvmFlags(), cache)) {
+            files.put(HOME + "java/" + StartupCache.IN_JAVA_HOME, new PackageEntry.Copy(cache));
+        }
     }
 
     private static void addCompletions(SortedMap<String, PackageEntry> files, CommandLine program) {

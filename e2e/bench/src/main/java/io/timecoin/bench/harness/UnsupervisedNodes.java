@@ -3,6 +3,7 @@ package io.timecoin.bench.harness;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.image.StartupCache;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ public final class UnsupervisedNodes implements AutoCloseable {
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
         builder.environment().putAll(variant.image().environment());
         builder.environment().putAll(variant.environment());
+        StartupCache.yieldToUserOptions(builder);
         return builder;
     }
 

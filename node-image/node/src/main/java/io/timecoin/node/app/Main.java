@@ -113,7 +113,7 @@ public final class Main {
 
     /**
      * Matches the command line with which images start a node. It bypasses picocli, which would take 150 ms of the
-     * one-second startup budget because the AOT cache cannot hold its class file format.
+     * one-second startup budget because the startup cache cannot hold its old class files in a verified form.
      */
     private static boolean isPlainRun(String[] arguments) {
         return arguments.length == 3

@@ -1,6 +1,9 @@
 package io.timecoin.timenet.container;
 
+import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Build;
@@ -8,13 +11,16 @@ import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.image.NativeCode;
+import io.timecoin.timenet.image.StartupCache;
 import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
-import io.timecoin.timenet.local.NodeTraining;
 import io.timecoin.timenet.testnet.TestnetLayout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,6 +41,13 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
 
     /** The default of {@code --base} in picocli's notation: the environment may name a mirror. */
     public static final String DEFAULT_BASE = "${env:TIMENET_BASE_IMAGE:-" + JAVA + "}";
+
+    private static final String BASE_ARCHIVE = "base.tar";
+
+    /** Writes or pushes an image. */
+    private interface Destination {
+        void accept(ContainerImage image) throws IOException;
+    }
 
     /** Returns the base image for commands without {@code --base}. */
     static String defaultBase() {
@@ -89,13 +102,14 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             throws IOException {
         if (!Architecture.current().isThisMachine()) {
             say.accept("this machine does not run Linux, so the image is based on " + base);
-            writer(new BaseImage.Jre(base), Architecture.current())
-                    .archive(untrained(name, settings, Architecture.current()), file);
+            ContainerWriter writer = writer(new BaseImage.Jre(base), Architecture.current());
+            buildOnBase(
+                    name, settings, writer, Optional.empty(), image -> writer.archive(image, file));
             return;
         }
         JavaRuntime runtime = runtime();
         writer(new BaseImage.Scratch(runtime), Architecture.current())
-                .archive(trained(name, settings, runtime), file);
+                .archive(fromScratch(name, settings, runtime), file);
     }
 
     /**
@@ -105,17 +119,22 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      */
     public void push(ImageReference name, Map<String, String> settings, String base)
             throws IOException {
-        writer(new BaseImage.Jre(base), Architecture.current())
-                .push(untrained(name, settings, Architecture.current()), name);
+        ContainerWriter writer = writer(new BaseImage.Jre(base), Architecture.current());
+        buildOnBase(name, settings, writer, Optional.empty(), image -> writer.push(image, name));
     }
 
     /** Pulls a release's base image for one architecture, so that a missing one fails early. */
     public void pullBase(String base, Architecture architecture) throws IOException {
-        writer(new BaseImage.Jre(base), architecture).pullBase();
+        Path folder = Files.createTempDirectory("timenet-base-");
+        try {
+            writer(new BaseImage.Jre(base), architecture).pullBase(folder.resolve(BASE_ARCHIVE));
+        } finally {
+            StateFiles.deleteTree(folder);
+        }
     }
 
     /**
-     * Builds a release image for one architecture. It is reproducible, and therefore has no AOT cache.
+     * Builds a reproducible release image for one architecture, whose files have the time of the clock.
      *
      * @param index the multi-architecture index, which provides the name and version
      * @param base the Java base image
@@ -124,31 +143,70 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     public void release(
             ImageIndex index, Architecture architecture, String base, Optional<Path> archive)
             throws IOException {
-        ContainerImage image = untrained(index.name(), Map.of(), architecture);
         ContainerWriter writer = writer(new BaseImage.Jre(base), architecture);
-        if (archive.isPresent()) {
-            writer.archive(image, archive.get());
-        } else {
-            writer.push(image, index.imageFor(architecture.label()));
-        }
+        Destination destination =
+                archive.isPresent()
+                        ? image -> writer.archive(image, archive.get())
+                        : image -> writer.push(image, index.imageFor(architecture.label()));
+        buildOnBase(index.name(), Map.of(), writer, Optional.of(clock.instant()), destination);
     }
 
-    /** Omits the AOT cache: it is valid only for the JVM that trained it, and the base image's cannot run here. */
-    private ContainerImage untrained(
-            ImageReference name, Map<String, String> settings, Architecture architecture)
+    /** Only the node has a cache here: those of the other programs come from training runs, which are not reproducible. */
+    private void buildOnBase(
+            ImageReference name,
+            Map<String, String> settings,
+            ContainerWriter writer,
+            Optional<Instant> fileTime,
+            Destination destination)
             throws IOException {
-        if (isOperator(name)) {
-            OperatorProgram program = OperatorProgram.ofCheckout(checkout, architecture);
-            return OperatorImage.of(name, settings, checkout, program, Optional.empty());
+        Architecture architecture = writer.architecture();
+        Path folder = Files.createTempDirectory("timenet-base-");
+        try {
+            ContainerImage image;
+            if (isOperator(name)) {
+                OperatorProgram program = OperatorProgram.ofCheckout(checkout, architecture);
+                image = OperatorImage.of(name, settings, checkout, program, Optional.empty());
+            } else {
+                Distribution node =
+                        Distribution.ofCheckout(checkout)
+                                .with(architecture.natives(checkout))
+                                .shipped(new NativeCode(architecture, folder), folder, fileTime);
+                image =
+                        withNode(
+                                name,
+                                settings,
+                                node,
+                                baseJava(name, writer, folder),
+                                Optional.empty());
+            }
+            destination.accept(fileTime.map(image::dated).orElse(image));
+        } finally {
+            StateFiles.deleteTree(folder);
         }
-        Distribution node = Distribution.ofCheckout(checkout).with(architecture.natives(checkout));
-        Image image = localImage(name, settings, node, Training.NONE);
-        return isTestnet(name)
-                ? TestnetImage.of(name, settings, image, checkout, Optional.empty())
-                : NodeImage.of(name, image, node, Optional.empty());
     }
 
-    private ContainerImage trained(
+    /** Returns the Java of the base image, if this machine can run it. */
+    private Optional<ImageJava> baseJava(ImageReference name, ContainerWriter writer, Path folder)
+            throws IOException {
+        if (!writer.architecture().isThisMachine()) {
+            return Optional.empty();
+        }
+        Optional<SavedImage> base;
+        try {
+            base = writer.pullBase(folder.resolve(BASE_ARCHIVE));
+        } catch (CommandException e) {
+            throw ContainerWriter.notWritten(name, e);
+        }
+        Optional<ImageJava> java =
+                base.isPresent() ? ImageJava.ofBase(base.get(), work) : Optional.empty();
+        if (java.isEmpty()) {
+            say.accept(
+                    "the node works without a startup cache, but starts slower: the base image's PATH does not name the bin folder of its Java");
+        }
+        return java;
+    }
+
+    private ContainerImage fromScratch(
             ImageReference name, Map<String, String> settings, JavaRuntime runtime)
             throws IOException {
         if (isOperator(name)) {
@@ -156,19 +214,44 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             Optional<Path> cache = new OperatorTraining(runtime, clock, say).cacheOf(program);
             return OperatorImage.of(name, settings, checkout, program, cache);
         }
-        Distribution node = Distribution.ofCheckout(checkout);
-        TrainedCaches caches =
-                new TrainedCaches(runtime.caches(), new NodeTraining(runtime.java(), clock, say));
-        Image image = localImage(name, settings, node, caches);
-        if (isTestnet(name)) {
-            Optional<Path> cache = new TestnetTraining(runtime, say).cacheOf(checkout);
-            return TestnetImage.of(name, settings, image, checkout, cache);
-        }
-        return NodeImage.of(
+        return withNode(
                 name,
-                image,
-                node,
-                image.manifest().cached() ? Optional.of(caches.fileFor(image)) : Optional.empty());
+                settings,
+                Distribution.ofCheckout(checkout),
+                Optional.of(ImageJava.linked(runtime)),
+                isTestnet(name)
+                        ? new TestnetTraining(runtime, say).cacheOf(checkout)
+                        : Optional.empty());
+    }
+
+    /**
+     * Describes the node's or the testnet's image.
+     *
+     * @param java writes the node's startup cache; if empty, the node has none
+     * @param supervisorCache the AOT cache of the testnet's supervisor, if any
+     */
+    private ContainerImage withNode(
+            ImageReference name,
+            Map<String, String> settings,
+            Distribution node,
+            Optional<ImageJava> java,
+            Optional<Path> supervisorCache)
+            throws IOException {
+        Training training = java.<Training>map(this::caches).orElse(Training.NONE);
+        Image image = localImage(name, settings, node, training);
+        if (isTestnet(name)) {
+            return TestnetImage.of(name, settings, image, checkout, supervisorCache);
+        }
+        Optional<FileEntriesLayer> cache =
+                java.isPresent() && image.manifest().cached()
+                        ? Optional.of(java.get().layerOf(caches(java.get()).fileFor(image)))
+                        : Optional.empty();
+        return NodeImage.of(name, image, node, cache);
+    }
+
+    private TrainedCaches caches(ImageJava java) {
+        return new TrainedCaches(
+                java.runtime().caches(), new StartupCache(java.runtime().java(), say));
     }
 
     /** A testnet's settings are for its container, not for its nodes. */

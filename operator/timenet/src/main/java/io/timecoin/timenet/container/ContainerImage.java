@@ -3,6 +3,7 @@ package io.timecoin.timenet.container;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,22 @@ record ContainerImage(
         nativeLibraries = List.copyOf(nativeLibraries);
         layers = List.copyOf(layers);
         healthCheck = List.copyOf(healthCheck);
+    }
+
+    /** Returns the same image with one modification time for all files, so that it does not depend on when they were built. */
+    ContainerImage dated(Instant time) {
+        return new ContainerImage(
+                name,
+                title,
+                commit,
+                environment,
+                javaArguments,
+                arguments,
+                ports,
+                data,
+                nativeLibraries,
+                layers.stream().map(layer -> Layers.dated(layer, time)).toList(),
+                healthCheck);
     }
 
     static Builder builder(ImageReference name, String title, String commit) {

@@ -56,6 +56,9 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
     private static final Pattern LOOPBACK =
             Pattern.compile("(localhost|127\\.\\d+\\.\\d+\\.\\d+)(:\\d+)?");
 
+    /** The name of a base image in its archive. */
+    private static final String PULLED = "base:pulled";
+
     static {
         ignoreUnknownManifestFields();
         ProxySettings.install();
@@ -107,23 +110,27 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
     /**
      * Pulls the base image into the cache, as writing an image would.
      *
+     * @param file receives an archive of it
+     * @return empty if there is no base image
      * @throws CommandException if it cannot be pulled
      */
-    void pullBase() throws IOException {
+    Optional<SavedImage> pullBase(Path file) throws IOException {
         if (base instanceof BaseImage.Jre(String name) && !jibName(name).isScratch()) {
-            pull(jibName(name));
+            pull(jibName(name), file);
+            return Optional.of(
+                    SavedImage.in(file, io.timecoin.crds.v1alpha1.ImageReference.parse(PULLED)));
         }
+        return Optional.empty();
     }
 
-    private void pull(ImageReference name) throws IOException {
+    private void pull(ImageReference name, Path file) throws IOException {
         Optional<String> unreachable = Registries.unreachable(name);
         // Only an image pinned by digest can be taken from the cache without its registry.
         if (unreachable.isPresent() && name.getDigest().isEmpty()) {
             throw CommandException.failed(notPulled(name, unreachable.get()));
         }
-        Path folder = Files.createTempDirectory("timenet-base-");
         try {
-            Containerizer copy = toArchive(folder.resolve("base.tar"), jibName("base"));
+            Containerizer copy = toArchive(file, jibName(PULLED));
             Jib.from(inRegistry(name))
                     .setPlatforms(platforms())
                     .containerize(cached(copy).setOfflineMode(unreachable.isPresent()));
@@ -133,8 +140,6 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
         } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
             String reason = unreachable.orElse(String.valueOf(unwrap(e).getMessage()));
             throw new CommandException(ExitCode.FAILED, notPulled(name, reason), e);
-        } finally {
-            StateFiles.deleteTree(folder);
         }
     }
 

@@ -5,6 +5,7 @@ import com.google.cloud.tools.jib.api.buildplan.FileEntry;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.Fingerprint;
 import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.image.StartupCache;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -143,7 +144,7 @@ public record JavaRuntime(Path home, Path work) {
         return home.resolve("bin/java");
     }
 
-    /** Returns the folder of this runtime's AOT caches, which are valid for no other runtime. */
+    /** Returns the folder of the node's startup caches, which are valid for no other runtime. */
     Path caches() {
         return work.resolve(home.getFileName() + "-caches");
     }
@@ -179,6 +180,8 @@ public record JavaRuntime(Path home, Path work) {
         List<FileEntry> needed =
                 whole.getEntries().stream()
                         .filter(entry -> !isDesktopLibrary(entry.getSourceFile()))
+                        // A package's Java has the cache of that package's node.
+                        .filter(entry -> !entry.getSourceFile().endsWith(StartupCache.IN_JAVA_HOME))
                         .toList();
         return whole.toBuilder().setEntries(needed).build();
     }

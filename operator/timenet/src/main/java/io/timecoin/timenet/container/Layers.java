@@ -9,13 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * Creates image layers. Files keep their modification time, to the second, because an AOT cache is valid only for jars
+ * Creates image layers. Files keep their modification time, to the second, because a startup cache is valid only for jars
  * with the same timestamps. They do not keep their permissions: an image runs as another user than its builder.
  */
 final class Layers {
@@ -78,6 +79,20 @@ final class Layers {
                     entry.getOwnership());
         }
         return shipped.build();
+    }
+
+    /** The same layer with one modification time for all files. */
+    static FileEntriesLayer dated(FileEntriesLayer layer, Instant time) {
+        FileEntriesLayer.Builder dated = FileEntriesLayer.builder().setName(layer.getName());
+        for (FileEntry entry : layer.getEntries()) {
+            dated.addEntry(
+                    entry.getSourceFile(),
+                    entry.getExtractionPath(),
+                    entry.getPermissions(),
+                    time,
+                    entry.getOwnership());
+        }
+        return dated.build();
     }
 
     /** Creates an entry for an empty directory that the program can write to. */

@@ -38,10 +38,10 @@ final class NodeImage {
      * again for each tag.
      *
      * @param source what the image was built from
-     * @param cache the original of its AOT cache, if it has one
+     * @param cache the layer with its startup cache, if it has one
      */
     static ContainerImage of(
-            ImageReference name, Image image, Distribution source, Optional<Path> cache)
+            ImageReference name, Image image, Distribution source, Optional<FileEntriesLayer> cache)
             throws IOException {
         return ContainerImage.builder(name, "TIME Coin masternode", image.manifest().commit())
                 .environment(image.environment())
@@ -50,21 +50,18 @@ final class NodeImage {
                 .ports(PORTS)
                 .data(DATA)
                 .nativeLibraries(image.nativeLibraries())
-                .layers(layers(image, source, cache))
+                .layers(layers(source, cache))
                 .build();
     }
 
     /** Orders the layers from least to most frequently changed. */
     private static List<FileEntriesLayer> layers(
-            Image image, Distribution source, Optional<Path> cache) throws IOException {
+            Distribution source, Optional<FileEntriesLayer> cache) throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();
         layers.add(Layers.files("native libraries", source.natives(), NATIVES));
         layers.add(Layers.files("dependencies", jars(source, false), LIBRARIES));
         layers.add(Layers.files("node", jars(source, true), LIBRARIES));
-        if (cache.isPresent()) {
-            Path inImage = ContainerImage.FOLDER.resolve(image.cache().getFileName());
-            layers.add(Layers.file("cache", cache.get(), inImage));
-        }
+        cache.ifPresent(layers::add);
         return layers;
     }
 

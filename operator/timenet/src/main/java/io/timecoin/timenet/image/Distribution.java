@@ -2,10 +2,15 @@ package io.timecoin.timenet.image;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -105,6 +110,27 @@ public record Distribution(
     /** Returns a copy that uses the native libraries in a folder, for another architecture. */
     public Distribution with(Path nativeFolder) {
         return new Distribution(jars, files(nativeFolder, _ -> true).toList(), jvmFlags, commit);
+    }
+
+    /**
+     * Returns a copy whose jars are those that ship, so that a startup cache which is written for them stays valid.
+     *
+     * @param folder receives the jars, laid out as in the checkout
+     * @param time their modification time; if empty, they keep theirs
+     */
+    public Distribution shipped(NativeCode nativeCode, Path folder, Optional<Instant> time)
+            throws IOException {
+        Path lib = Files.createDirectories(folder.resolve("lib"));
+        List<Path> copies = new ArrayList<>();
+        for (Path jar : jars) {
+            Path copy = (jar.endsWith(OWN_JAR) ? folder : lib).resolve(jar.getFileName());
+            Files.copy(nativeCode.shippable(jar), copy, StandardCopyOption.COPY_ATTRIBUTES);
+            if (time.isPresent()) {
+                Files.setLastModifiedTime(copy, FileTime.from(time.get()));
+            }
+            copies.add(copy);
+        }
+        return new Distribution(List.copyOf(copies), natives, jvmFlags, commit);
     }
 
     /** Returns the POM's output timestamp, which all release files carry so that releases are reproducible. */

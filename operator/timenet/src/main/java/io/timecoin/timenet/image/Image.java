@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * A local node image: a built distribution that is ready to run.
  *
- * @param folder contains {@code image.json}, {@code lib}, {@code native} and optionally an AOT cache
+ * @param folder contains {@code image.json}, {@code lib}, {@code native} and optionally a {@link StartupCache}
  */
 public record Image(ImageManifest manifest, Path folder) {
     static final String MANIFEST = "image.json";
@@ -28,7 +28,7 @@ public record Image(ImageManifest manifest, Path folder) {
         return folder.resolve(NATIVES);
     }
 
-    /** Returns the path of the AOT cache, which may not exist. */
+    /** Returns the path of the startup cache, which may not exist. */
     public Path cache() {
         return folder.resolve(CACHE);
     }
@@ -44,31 +44,21 @@ public record Image(ImageManifest manifest, Path folder) {
 
     /** The command that runs the node with these arguments. */
     public List<String> command(Path java, List<String> arguments) {
-        return command(java, javaArguments(folder), arguments);
-    }
-
-    /** Returns the command that runs the node and writes an AOT cache on exit instead of reading one. */
-    public List<String> trainingCommand(Path java, List<String> arguments) {
-        return command(java, javaArguments(folder, AotCache.writing(cache())), arguments);
-    }
-
-    private static List<String> command(
-            Path java, List<String> javaArguments, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(java.toString());
-        command.addAll(javaArguments);
+        List<String> command = new ArrayList<>(List.of(java.toString()));
+        command.addAll(
+                javaArguments(folder, manifest.cached() ? AotCache.reading(cache()) : List.of()));
         command.addAll(arguments);
         return List.copyOf(command);
     }
 
     /**
-     * Returns the JVM arguments that run the node: flags, class path and main class.
+     * Returns the JVM arguments that run the node in a container: flags, class path and main class. They name no cache,
+     * because a container has it in {@link StartupCache#IN_JAVA_HOME}.
      *
      * @param place the image's folder at run time
      */
     public List<String> javaArguments(Path place) {
-        return javaArguments(
-                place, manifest.cached() ? AotCache.reading(place.resolve(CACHE)) : List.of());
+        return javaArguments(place, List.of());
     }
 
     private List<String> javaArguments(Path place, List<String> cacheFlags) {
@@ -90,7 +80,7 @@ public record Image(ImageManifest manifest, Path folder) {
         return StateFiles.names(natives()).stream().map(natives()::resolve).toList();
     }
 
-    /** Returns the jars sorted by name: the AOT cache needs a fixed order, which {@code lib/*} lacks. */
+    /** Returns the jars sorted by name: the startup cache needs a fixed order, which {@code lib/*} lacks. */
     public List<Path> jars() {
         return StateFiles.names(libraries()).stream()
                 .filter(name -> name.endsWith(".jar"))

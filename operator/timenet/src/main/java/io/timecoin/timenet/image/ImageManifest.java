@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name {@code repository:tag}
  * @param commit the source commit
- * @param javaVersion the version of the JDK that trained the cache
+ * @param javaVersion the version of the JDK that wrote the cache
  * @param environment baked-in settings, which a pool can override
  * @param jvmFlags the required JVM flags
- * @param cached whether the image has an AOT cache
+ * @param cached whether the image has a startup cache
  * @param build the build that it contains; null in images from 1.0.0
  */
 public record ImageManifest(

@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the JVM's ahead-of-time (AOT) cache, which makes a node start faster, by running the node once. Images with
- * the same jars, native libraries, JVM and flags share one cache through hard links.
+ * Lets images with the same jars, native libraries, JVM and flags share one startup cache through hard links.
  *
  * @param folder holds the most recently built cache
  */

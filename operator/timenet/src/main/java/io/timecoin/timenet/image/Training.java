@@ -1,13 +1,13 @@
 package io.timecoin.timenet.image;
 
-/** Trains the AOT cache of a new image, so that its nodes start faster. */
+/** Provides the startup cache of a new image, so that its nodes start faster. */
 @FunctionalInterface
 public interface Training {
     /** Skips training. */
     Training NONE = image -> false;
 
     /**
-     * Writes the AOT cache into the image's folder.
+     * Writes the cache into the image's folder.
      *
      * @return false if no cache was written; the image works without one
      */

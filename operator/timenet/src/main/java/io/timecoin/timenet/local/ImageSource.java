@@ -12,6 +12,7 @@ import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.image.StartupCache;
 import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
 import io.timecoin.timenet.local.process.RevisionStore;
@@ -137,8 +138,7 @@ public record ImageSource(CliContext context) {
         Training training =
                 new TrainedCaches(
                         ImageStore.of(context).root().resolve(".caches"),
-                        new NodeTraining(
-                                context.java(), context.clock(), context.terminal()::printErr));
+                        new StartupCache(context.java(), context.terminal()::printErr));
         return new ImageBuild(
                         ImageStore.of(context),
                         Distribution.ofCheckout(checkout),

@@ -50,7 +50,9 @@ class NodeImageTest {
         assertThat(first)
                 .extracting(entry -> entry.getExtractionPath().toString())
                 .containsExactly(
-                        "/app/native/library.so", "/app/lib/time-node.jar", "/app/node.aot");
+                        "/app/native/library.so",
+                        "/app/lib/time-node.jar",
+                        "/opt/java/lib/server/classes_coh.jsa");
         assertThat(entries(build, caches, "1.2.1")).isEqualTo(first);
     }
 
@@ -58,7 +60,12 @@ class NodeImageTest {
             throws IOException {
         ImageReference name = new ImageReference("time-node", tag);
         Image image = build.build(name, Map.of());
-        return NodeImage.of(name, image, build.distribution(), Optional.of(caches.fileFor(image)))
+        ImageJava java = ImageJava.linked(new JavaRuntime(caches.folder(), caches.folder()));
+        return NodeImage.of(
+                        name,
+                        image,
+                        build.distribution(),
+                        Optional.of(java.layerOf(caches.fileFor(image))))
                 .layers()
                 .stream()
                 .flatMap(layer -> layer.getEntries().stream())

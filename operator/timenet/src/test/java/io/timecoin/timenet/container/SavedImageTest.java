@@ -84,6 +84,39 @@ class SavedImageTest {
         return Files.write(folder.resolve("image.tar"), all.toArray());
     }
 
+    private SavedImage base(String path) throws IOException {
+        Bytes layer =
+                tar(
+                        Map.of(
+                                "opt/jre/bin/java", Bytes.utf8("launcher"),
+                                "./opt/jre/lib/server/libjvm.so", Bytes.utf8("jvm"),
+                                "opt/jre/../../etc/passwd", Bytes.EMPTY));
+        Bytes all =
+                tar(
+                        Map.of(
+                                "manifest.json",
+                                        Bytes.utf8(
+                                                "[{\"Config\": \"config\", \"Layers\": [\"layer\"]}]"),
+                                "config",
+                                        Bytes.utf8(
+                                                "{\"config\": {\"Env\": [\"PATH=" + path + "\"]}}"),
+                                "layer", layer));
+        return SavedImage.in(Files.write(folder.resolve("base.tar"), all.toArray()), NAME);
+    }
+
+    @Test
+    void theJavaInThePathOfABaseImageIsCopiedOut() throws IOException {
+        ImageJava java =
+                ImageJava.ofBase(base("/usr/bin:/opt/jre/bin"), folder.resolve("work"))
+                        .orElseThrow();
+
+        assertThat(java.home()).isEqualTo(Path.of("/opt/jre"));
+        assertThat(java.runtime().java()).isExecutable().hasContent("launcher");
+        assertThat(java.runtime().home().toFile().list()).containsExactlyInAnyOrder("bin", "lib");
+        assertThat(folder.resolve("work").toFile().list()).hasSize(1);
+        assertThat(ImageJava.ofBase(base("/usr/bin"), folder.resolve("work"))).isEmpty();
+    }
+
     @Test
     void aCopyHasTheSameDigestAndNoNameButItsAlias() throws IOException {
         SavedImage original = SavedImage.in(archive("amd64"), NAME);

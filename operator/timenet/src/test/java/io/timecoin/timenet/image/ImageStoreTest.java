@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,30 +51,14 @@ class ImageStoreTest {
     }
 
     @Test
-    void nativeLibrariesAreLoadedFromTheImageWhenItIsTrainedAndWhenItRuns() throws IOException {
+    void nativeLibrariesAreLoadedFromTheImage() throws IOException {
         Path library = Files.writeString(folder.resolve("librocksdb.so"), "native");
-        List<List<String>> trainingCommands = new ArrayList<>();
 
-        Image image =
-                build(
-                        NAME,
-                        List.of(library),
-                        Map.of(),
-                        untrained -> {
-                            trainingCommands.add(
-                                    untrained.trainingCommand(Path.of("java"), List.of()));
-                            return false;
-                        });
+        Image image = build(NAME, List.of(library), Map.of(), Training.NONE);
 
         assertThat(image.folder().resolve("native/librocksdb.so")).hasContent("native");
         assertThat(image.command(Path.of("java"), List.of()))
                 .contains("-Djava.library.path=" + image.folder().resolve("native"), EXTERNAL);
-        assertThat(trainingCommands)
-                .singleElement()
-                .satisfies(command ->
-                        assertThat(command)
-                                .contains(EXTERNAL)
-                                .anyMatch(flag -> flag.startsWith("-Djava.library.path=")));
     }
 
     @Test
@@ -87,10 +70,8 @@ class ImageStoreTest {
     }
 
     @Test
-    void aCacheHoldsNoMachineCodeOfTheCpuThatTrainsIt() throws IOException {
-        Image image = build(NAME, Map.of(), untrained -> true);
-
-        assertThat(image.trainingCommand(Path.of("java"), List.of()))
+    void aTrainedCacheHoldsNoMachineCodeOfTheCpuThatTrainsIt() {
+        assertThat(AotCache.writing(folder.resolve("operator.aot")))
                 .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
     }
 

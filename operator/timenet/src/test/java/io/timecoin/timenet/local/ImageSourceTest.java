@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java runtime used here exits immediately, so images have no AOT cache. */
+/** The Java runtime used here exits immediately, so images have no startup cache. */
 class ImageSourceTest {
     private static final ImageReference OWN = new ImageReference("time-node", Version.NUMBER);
 

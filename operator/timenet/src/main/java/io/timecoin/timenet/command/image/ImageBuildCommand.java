@@ -162,7 +162,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
                             .formatted(name, String.join(", ", users)));
         }
         boolean trained = images.build(name, settings).manifest().cached();
-        context.terminal().print("built " + name + (trained ? "" : " (without a trained cache)"));
+        context.terminal().print("built " + name + (trained ? "" : " (without a startup cache)"));
     }
 
     private void buildArchive(ImageReference name, Path file) throws IOException {

@@ -15,17 +15,14 @@ public final class NodeFailure {
 
     private NodeFailure() {}
 
-    /** Returns the reason as a single line. */
-    public static String of(Path log) {
-        return reasonIn(tail(log, 0));
-    }
-
     /** Returns why a masternode's latest process ended. Its log may still hold the error of an earlier one. */
     public static String of(NodeFolder node) {
-        return reasonIn(tail(node.log(), node.logOffset()));
+        return of(node.log(), node.logOffset());
     }
 
-    private static String reasonIn(String output) {
+    /** Returns the reason after this byte offset of a log, as a single line. */
+    static String of(Path log, long offset) {
+        String output = tail(log, offset);
         return NodeError.lastIn(output)
                 .orElse(output.isBlank() ? "the log is empty" : "the log names no error");
     }

@@ -8,6 +8,7 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.image.StartupCache;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
@@ -35,7 +36,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     private static final String MARKER = "-Dtimenet.node=";
 
     /** The environment variables that a node inherits from its parent process. */
-    public static final List<String> INHERITED =
+    private static final List<String> INHERITED =
             List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
 
     /** Moves a masternode's process one step towards its desired state. */
@@ -181,6 +182,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         environment.keySet().retainAll(INHERITED);
         environment.putAll(image.environment());
         environment.putAll(template.environmentOf(pool));
+        StartupCache.yieldToUserOptions(builder);
         return builder;
     }
 

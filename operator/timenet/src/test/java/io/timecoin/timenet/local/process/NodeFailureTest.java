@@ -47,11 +47,11 @@ class NodeFailureTest {
     void theLogTellsWhyANodeEnded(String end, String reason) throws IOException {
         Path log = Files.writeString(folder.resolve("log"), EARLIER + end);
 
-        assertThat(NodeFailure.of(log)).isEqualTo(reason);
+        assertThat(NodeFailure.of(log, 0)).isEqualTo(reason);
     }
 
     @Test
     void aLogThatIsNotThereIsEmpty() {
-        assertThat(NodeFailure.of(folder.resolve("log"))).isEqualTo("the log is empty");
+        assertThat(NodeFailure.of(folder.resolve("log"), 0)).isEqualTo("the log is empty");
     }
 }
