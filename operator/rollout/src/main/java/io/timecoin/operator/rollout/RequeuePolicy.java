@@ -12,11 +12,14 @@ import java.util.stream.Stream;
 
 /** Chooses the delay before the next reconcile: one gate interval, or less if a wave can progress sooner. */
 final class RequeuePolicy {
-    /** Polls per gate interval while a rollout waits for its preflight, or for a block that is being decided. */
+    /** Polls per gate interval while a rollout waits for its preflight, a block that is being decided, or a restart in a small network. */
     private static final int QUICK_POLLS = 5;
 
     /** Polls per gate interval during a restart. The gates measure from the first poll that finds the wave ready. */
     private static final int POLLS_FOR_RESTART = 2;
+
+    /** A poll asks every node, and in a larger network would take CPU from those that start. */
+    private static final int FEW_MASTERNODES = 10;
 
     private RequeuePolicy() {}
 
@@ -42,10 +45,11 @@ final class RequeuePolicy {
         if (baseline.isPresent()) {
             return Optional.of(untilStable(context, baseline.get()));
         }
+        boolean isSmall = context.network().masternodes().size() <= FEW_MASTERNODES;
         return wave(context)
                 .findAny()
                 .filter(_ -> !context.isPaused())
-                .map(_ -> interval.dividedBy(POLLS_FOR_RESTART));
+                .map(_ -> interval.dividedBy(isSmall ? QUICK_POLLS : POLLS_FOR_RESTART));
     }
 
     /** Whether a wave delays a restart until the next block. */

@@ -21,11 +21,14 @@ public final class QuorumBudget {
     /** An upper bound for a restart, even on a slow host. No voter is stopped when a block is due sooner. */
     private static final Duration RESTART_TIME = Duration.ofSeconds(30);
 
+    /** At this block interval or less, a node's drain alone outlasts a slot, so no moment is better than another. */
+    private static final Duration LONGEST_INTERVAL_WITHOUT_HOLD = Duration.ofSeconds(2);
+
     private QuorumBudget() {}
 
     /**
      * Returns the pending masternodes that may be replaced now. One that the quorum does not need qualifies at any
-     * time, the others right after a block and only while more than q voters are live. The order is preserved, so that
+     * time, the others when no block is due and only while more than q voters are live. The order is preserved, so that
      * two operator leaders with different views choose overlapping rather than disjoint sets.
      */
     public static List<Masternode> allowed(ReconcileContext context, List<Masternode> pending) {
@@ -56,9 +59,19 @@ public final class QuorumBudget {
             return false;
         }
         Duration left = untilNextBlock(context).orElseThrow();
+        Duration margin = holdBeforeSlot(interval);
+        return margin.isPositive()
+                && left.compareTo(margin) < 0
+                && left.compareTo(interval.negated()) > 0;
+    }
+
+    /** Returns how long before a slot no voter is stopped, at this block interval; zero if restarts never wait. */
+    public static Duration holdBeforeSlot(Duration interval) {
+        if (interval.compareTo(LONGEST_INTERVAL_WITHOUT_HOLD) <= 0) {
+            return Duration.ZERO;
+        }
         Duration half = interval.dividedBy(2);
-        Duration margin = half.compareTo(RESTART_TIME) < 0 ? half : RESTART_TIME;
-        return left.compareTo(margin) < 0 && left.compareTo(interval.negated()) > 0;
+        return half.compareTo(RESTART_TIME) < 0 ? half : RESTART_TIME;
     }
 
     /** Returns the time until the slot after the head opens, negative afterwards; empty if no node reports a head. */

@@ -179,11 +179,13 @@ class LostMasternodesTest {
         scenario.runUntil(RolloutStep.FAILED);
 
         scenario.network.names().forEach(scenario.network::wantRestart);
+        scenario.tick();
+        scenario.runUntilWave(1);
+        assertThat(scenario.rollout().upgrading()).contains("free-0");
+        assertThat(scenario.rollout().excused()).isEmpty();
         scenario.run(Duration.ofMinutes(4));
 
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).hasSize(2);
-
-        assertThat(scenario.rollout().failedMasternodes()).contains("free-0");
         assertThat(scenario.operator.violations()).isEmpty();
     }
 

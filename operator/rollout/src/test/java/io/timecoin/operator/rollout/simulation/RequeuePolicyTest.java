@@ -6,6 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Gatherers;
@@ -15,16 +16,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rollout is requeued before its next sample if something is due earlier. */
 class RequeuePolicyTest {
-    private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
+    private static final TimeNetworkSpec FOUR =
+            Networks.withRollout(
+                    Networks.spec(Networks.FOUR),
+                    rollout ->
+                            rollout.withObject("/gates").put("interval", "2s").put("samples", 2));
     private static final Duration INTERVAL = FOUR.rollout().gates().interval().duration();
     private static final Duration STEP = Duration.ofMillis(100);
 
     private record Look(String waitingFor, Duration pause) {}
 
-    private final List<Look> looks = upgrade();
-
-    private static List<Look> upgrade() {
-        Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
+    /** Begins just before a slot. */
+    private static List<Look> upgrade(String blockInterval) {
+        TimeNetworkSpec spec =
+                Networks.edit(
+                        FOUR,
+                        tree -> tree.withObject("/chain").put("blockInterval", blockInterval));
+        Scenario scenario = Scenario.running(spec);
+        Instant slot = scenario.network.nextSlot().plus(spec.chain().blockInterval().duration());
+        scenario.network.advance(Duration.between(scenario.network.now(), slot).minusMillis(500));
+        scenario.upgrade("time-node:1.0.1", Behaviour.GOOD);
         List<Look> looks = new ArrayList<>();
         for (int look = 0; look < 600; look++) {
             Decision decision = scenario.operator.step(scenario.resource());
@@ -40,16 +51,21 @@ class RequeuePolicyTest {
     @ParameterizedTest
     @ValueSource(strings = {"next block", "restart"})
     void waitingWaveIsPolledBetweenSamples(String awaited) {
-        assertThat(looks)
+        assertThat(upgrade("3s"))
                 .filteredOn(look -> look.waitingFor().startsWith(awaited))
                 .isNotEmpty()
-                .allMatch(
-                        look -> look.pause().isPositive() && look.pause().compareTo(INTERVAL) < 0);
+                .allMatch(look -> look.pause().isPositive() && look.pause().compareTo(INTERVAL) < 0)
+                .anyMatch(look -> look.pause().compareTo(INTERVAL.dividedBy(2)) < 0);
+    }
+
+    @Test
+    void withTwoSecondBlocksNoWaveWaitsForASlot() {
+        assertThat(upgrade("2s")).noneMatch(look -> look.waitingFor().startsWith("next block"));
     }
 
     @Test
     void unstableWaveIsRequeuedForTheMomentItBecomesStable() {
-        assertThat(looks.stream().gather(Gatherers.windowSliding(2)))
+        assertThat(upgrade("2s").stream().gather(Gatherers.windowSliding(2)))
                 .filteredOn(pair -> isUnstable(pair.getFirst()) && !isUnstable(pair.getLast()))
                 .isNotEmpty()
                 .allMatch(pair -> pair.getFirst().pause().compareTo(STEP) <= 0);
