@@ -72,7 +72,7 @@ public record ChangePlan(
     /**
      * The estimated duration of a change.
      *
-     * @param measured whether it is based on the last completed rollout rather than on the gate settings
+     * @param measured whether the time of a restart comes from an earlier rollout, rather than from a typical host
      */
     public record Estimate(Duration time, boolean measured) {}
 

@@ -4,10 +4,8 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Promotion;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -26,6 +24,7 @@ import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
+import io.timecoin.operator.rollout.text.PauseText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,9 +36,6 @@ import java.util.stream.Stream;
 
 /** Predicts what {@link Rollout} would do, using the same rules, without side effects. */
 public final class Forecast {
-    /** The time from a node's exit to the first response of its replacement, on a typical host. */
-    private static final Duration RESTART = Duration.ofSeconds(3);
-
     private final ReconcileContext context;
     private final boolean resumes;
     private final RemainingWaves remaining;
@@ -211,24 +207,18 @@ public final class Forecast {
     }
 
     private Optional<ChangePlan.Estimate> estimate() {
-        int waves = remaining.waves().size();
-        Optional<Duration> measured =
-                waves == 0
-                        ? Optional.empty()
-                        : lastWaveDuration().map(wave -> wave.multipliedBy(waves));
-        Duration rollout =
-                measured.orElseGet(() -> waves == 0 ? Duration.ZERO : expectedDuration(waves));
-        Duration steps =
-                scaling.stream()
-                        .map(expected -> expectedDuration(expected.step()))
-                        .reduce(Duration.ZERO, Duration::plus);
         Duration soak =
                 holdsAtCanaries()
                         ? context.input().spec().rollout().soak().duration()
                         : Duration.ZERO;
-        return Optional.of(rollout.plus(steps).plus(soak))
+        ChangePlan.Estimate rollout = RolloutEstimate.of(context, remaining, soak);
+        Duration steps =
+                scaling.stream()
+                        .map(expected -> expectedDuration(expected.step()))
+                        .reduce(Duration.ZERO, Duration::plus);
+        return Optional.of(rollout.time().plus(steps))
                 .filter(Duration::isPositive)
-                .map(time -> new ChangePlan.Estimate(time, measured.isPresent()));
+                .map(time -> new ChangePlan.Estimate(time, rollout.measured()));
     }
 
     private boolean holdsAtCanaries() {
@@ -246,33 +236,13 @@ public final class Forecast {
                 && Promotions.isRequired(context, remaining.strategy());
     }
 
-    /** Returns the mean wave duration of the last completed rollout, including a share of its final gate. */
-    private Optional<Duration> lastWaveDuration() {
-        return context.history().records().stream()
-                .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE && ended.waves() > 0)
-                .findFirst()
-                .flatMap(ended ->
-                        Optional.ofNullable(ended.duration())
-                                .map(took -> took.duration().dividedBy(ended.waves())))
-                .filter(Duration::isPositive);
-    }
-
-    /** Estimates from the gate settings. The final gate overlaps the last wave and adds only its excess. */
-    private Duration expectedDuration(int waves) {
-        TimeNetworkSpec spec = context.input().spec();
-        return Gates.expectedWait(spec, false)
-                .plus(RESTART)
-                .multipliedBy(waves)
-                .plus(Gates.expectedWait(spec, true).minus(Gates.expectedWait(spec, false)));
-    }
-
     /** A registration or deregistration takes effect within two blocks. */
     private Duration expectedDuration(ScalingStep step) {
         Duration blocks = context.input().blockInterval().multipliedBy(2);
         return switch (step) {
-            case SYNCING, JOINING -> blocks.plus(RESTART);
+            case SYNCING, JOINING -> blocks.plus(RolloutEstimate.START);
             case LEAVING -> blocks;
-            case REMOVING -> RESTART;
+            case REMOVING -> RolloutEstimate.START;
         };
     }
 
@@ -289,7 +259,7 @@ public final class Forecast {
         List<String> held = new ArrayList<>();
         boolean isIdle = remaining.waves().isEmpty() && scaling.isEmpty();
         if (context.input().spec().rollout().paused() && !isIdle) {
-            held.add("spec.rollout.paused blocks all changes until it is set to false");
+            held.add("spec.rollout.paused blocks all changes; " + PauseText.ADVICE);
         }
         held.addAll(hibernated.describeRefusals());
         if (holdsAtCanaries() && context.input().spec().rollout().promotion() == Promotion.MANUAL) {

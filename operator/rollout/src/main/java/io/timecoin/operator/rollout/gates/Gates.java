@@ -54,6 +54,11 @@ public final class Gates {
         return spec.chain().blockInterval().duration().multipliedBy(blocks);
     }
 
+    /** Whether every wave waits for {@code minAdvance} blocks, rather than for heartbeats. */
+    public static boolean requiresBlocksInEveryWave(TimeNetworkSpec spec) {
+        return BlocksGate.requiresBlocks(spec, false);
+    }
+
     /** Whether the blocks gate needs a signed block in this evaluation, rather than heartbeats. */
     public static boolean requiresBlock(GateContext context) {
         return BlocksGate.requiresBlocks(context.spec(), context.isFinalGate())

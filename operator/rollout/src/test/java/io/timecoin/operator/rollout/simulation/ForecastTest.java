@@ -44,7 +44,7 @@ class ForecastTest {
                 .extracting(ChangePlan.Wave::spare)
                 .containsOnly(scenario.network.quorum().faultTolerance());
         assertThat(plan.restarted()).hasSize(masternodes);
-        assertThat(plan.estimate().orElseThrow().measured()).isTrue();
+        assertThat(plan.estimate().orElseThrow().measured()).as("after a first start").isFalse();
         assertAbout(plan, seen.took());
         assertThat(plan.permanent())
                 .containsExactly(

@@ -105,8 +105,10 @@ public record PlanReport(
                 plan.scalesFirst());
     }
 
-    private static TimeSpan rounded(ChangePlan.Estimate estimate) {
-        return TimeSpan.ofSeconds(Math.max(1, estimate.time().toSeconds()));
+    /** Rounds to seconds, and from two minutes on to minutes. */
+    static TimeSpan rounded(ChangePlan.Estimate estimate) {
+        long seconds = Math.max(1, estimate.time().toSeconds());
+        return TimeSpan.ofSeconds(seconds < 120 ? seconds : (seconds + 30) / 60 * 60);
     }
 
     /** Returns the report as human-readable lines, for the command that would make the change. */
