@@ -94,13 +94,14 @@ final class OperatorBeans {
 
     @Produces
     @Singleton
-    WatchedNamespaces namespaces(KubernetesClient client) {
+    WatchedNamespaces namespaces(KubernetesClient client, OperatorMetrics metrics) {
         return new WatchedNamespaces(
                 client,
                 ConfigProvider.getConfig()
                         .getOptionalValues(NAMESPACES, String.class)
                         .map(Set::copyOf)
-                        .orElse(Constants.DEFAULT_NAMESPACES_SET));
+                        .orElse(Constants.DEFAULT_NAMESPACES_SET),
+                metrics);
     }
 
     /** The operator with its one controller, not started yet. */

@@ -82,6 +82,24 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
                 e.addSuppressed(alsoFailed);
             }
             throw e;
+        } finally {
+            removeMetricsIfGone(stored, context);
+        }
+    }
+
+    /**
+     * The SDK reports a deletion without waiting for a running reconcile, which then exports the series again. It updates its
+     * cache first, so either that report or this check comes after the last export.
+     */
+    private void removeMetricsIfGone(StoredNetwork stored, Context<StoredNetwork> context) {
+        ObjectMeta network = stored.getMetadata();
+        boolean isGone =
+                context.getPrimaryCache()
+                        .get(ResourceID.fromResource(stored))
+                        .filter(cached -> cached.getMetadata().getUid().equals(network.getUid()))
+                        .isEmpty();
+        if (isGone) {
+            operator.metrics().remove(network.getNamespace(), network.getName());
         }
     }
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import io.quarkus.runtime.Quarkus;
+import io.timecoin.operator.controller.metrics.OperatorMetrics;
 import io.timecoin.operator.controller.observe.OptionalReads;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.time.Duration;
@@ -33,15 +34,17 @@ final class WatchedNamespaces implements AutoCloseable {
 
     private final KubernetesClient client;
     private final Set<String> configured;
+    private final OperatorMetrics metrics;
     private final ScheduledExecutorService checks =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofVirtual().name("namespaces").factory());
     private volatile Set<String> watched;
 
     /** Checks the permissions. If no namespace is accessible, it keeps them all, so that the start fails with the API server's error. */
-    WatchedNamespaces(KubernetesClient client, Set<String> configured) {
+    WatchedNamespaces(KubernetesClient client, Set<String> configured, OperatorMetrics metrics) {
         this.client = client;
         this.configured = configured;
+        this.metrics = metrics;
         this.watched = configured;
         if (configured.size() > 1) {
             update(accessible(configured));
@@ -89,6 +92,7 @@ final class WatchedNamespaces implements AutoCloseable {
             try {
                 operator.getRegisteredControllers()
                         .forEach(controller -> controller.changeNamespaces(watched));
+                missing().forEach(metrics::removeNamespace);
             } catch (RuntimeException e) {
                 // The SDK stops reconciling for the change, and does not resume if it fails.
                 LOG.error("the watched namespaces cannot be changed, so the operator restarts", e);

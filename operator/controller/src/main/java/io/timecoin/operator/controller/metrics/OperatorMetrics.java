@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -29,7 +30,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Exports the operator's decisions and observations, labelled by namespace and network. The registry lives as long as
- * the process; a network's series are removed when it is deleted.
+ * the process; a network's series are removed when it is deleted. A removal can come from another thread than the
+ * network's reconcile, so each change is atomic.
  */
 public final class OperatorMetrics {
 
@@ -46,7 +48,7 @@ public final class OperatorMetrics {
     }
 
     /** Records a decision, once its status is stored. */
-    public void record(
+    public synchronized void record(
             TimeNetwork network, TimeNetworkStatus previous, Decision decision, Instant now) {
         Tags tags = tags(network);
         decision.events()
@@ -61,7 +63,7 @@ public final class OperatorMetrics {
     }
 
     /** Exports the latest status of a network, whether or not it can be stored. */
-    public void export(TimeNetwork network, TimeNetworkStatus status) {
+    public synchronized void export(TimeNetwork network, TimeNetworkStatus status) {
         Tags tags = tags(network);
         conditions.export(tags, status.conditions());
         if (shown.put(tags, status) == null) {
@@ -70,7 +72,7 @@ public final class OperatorMetrics {
     }
 
     /** Exports when the newest backup of a network was completed; without one the metric is absent. */
-    public void exportLastBackup(TimeNetwork network, Optional<Instant> completed) {
+    public synchronized void exportLastBackup(TimeNetwork network, Optional<Instant> completed) {
         Tags tags = tags(network);
         if (completed.isPresent()) {
             lastBackups.put(tags, completed.get());
@@ -86,8 +88,20 @@ public final class OperatorMetrics {
     }
 
     /** Removes all series of a deleted network. */
-    public void remove(String namespace, String name) {
-        Tags tags = tags(namespace, name);
+    public synchronized void remove(String namespace, String name) {
+        remove(tags(namespace, name));
+    }
+
+    /** Removes the series of all networks in a namespace that is not watched, and whose deletions therefore go unnoticed. */
+    public synchronized void removeNamespace(String namespace) {
+        Tag wanted = Tag.of("namespace", namespace);
+        shown.keySet().stream()
+                .filter(network -> network.stream().anyMatch(wanted::equals))
+                .toList()
+                .forEach(this::remove);
+    }
+
+    private void remove(Tags tags) {
         shown.remove(tags);
         conditions.remove(tags);
         lastBackups.remove(tags);

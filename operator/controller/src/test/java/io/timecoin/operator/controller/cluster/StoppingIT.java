@@ -3,11 +3,14 @@ package io.timecoin.operator.controller.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.timecoin.operator.controller.RunningOperator;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -16,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** An operator whose informers have stopped writes nothing, because its caches are empty and its requests are interrupted. */
+/**
+ * What a running reconcile leaves behind. An operator whose informers have stopped writes nothing, because its caches are empty and its
+ * requests are interrupted, and a network that is deleted meanwhile keeps no metrics.
+ */
 @ExtendWith(ApiServer.class)
 class StoppingIT {
     private final Requests requests = new Requests();
@@ -57,6 +63,28 @@ class StoppingIT {
         }
     }
 
+    @Test
+    void aNetworkThatIsDeletedDuringAReconcileLeavesNoSeries(ApiServer.Running server) {
+        // Its removal shows that the operator has handled the deletion.
+        registry.counter("earlier", "namespace", cluster.namespace(), "network", "testnet");
+        try (RunningOperator operator = start(server)) {
+            duringAPoll(
+                    operator,
+                    _ -> {
+                        cluster.deleteNetwork();
+                        cluster.awaitTrue("without series", () -> seriesOfTheNetwork().isEmpty());
+                    });
+
+            assertThat(seriesOfTheNetwork()).isEmpty();
+        }
+    }
+
+    private List<Meter.Id> seriesOfTheNetwork() {
+        return Search.in(registry).tag("network", "testnet").meters().stream()
+                .map(Meter::getId)
+                .toList();
+    }
+
     private RunningOperator start(ApiServer.Running server) {
         return new RunningOperator(
                 server.client(requests),
@@ -66,14 +94,14 @@ class StoppingIT {
                 Optional.empty());
     }
 
-    /** Holds the poll until the informers have stopped, and then lets it fail. */
+    /** Holds the poll until the test has intervened, and then lets it fail. */
     private Optional<URI> interruptedPoll(Pod pod, int port) {
         polling.complete(null);
         stopped.join();
         return Optional.empty();
     }
 
-    /** Stops the informers while a reconcile polls the nodes, and waits for the end of that reconcile. */
+    /** Intervenes while a reconcile polls the nodes, and waits for the end of that reconcile. */
     private void duringAPoll(RunningOperator operator, Consumer<RunningOperator> stop) {
         long ended;
         try {

@@ -1,0 +1,41 @@
+package io.timecoin.operator.controller.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class OperatorMetricsTest {
+    private final MeterRegistry registry = new SimpleMeterRegistry();
+    private final OperatorMetrics metrics = new OperatorMetrics(registry);
+
+    @Test
+    void aNamespaceThatIsNotWatchedLosesItsSeriesUntilItIsBack() {
+        export("dropped", "first");
+        export("dropped", "second");
+        export("kept", "first");
+
+        metrics.removeNamespace("dropped");
+        assertThat(registry.getMeters())
+                .extracting(meter -> meter.getId().getTag("namespace"))
+                .containsOnly("kept");
+
+        int ofOneNetwork = registry.getMeters().size();
+        export("dropped", "first");
+        assertThat(registry.getMeters()).hasSize(2 * ofOneNetwork);
+    }
+
+    private void export(String namespace, String name) {
+        TimeNetwork network = new TimeNetwork();
+        network.setMetadata(
+                new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
+        metrics.export(network, TimeNetworkStatus.builder().build());
+        metrics.exportLastBackup(network, Optional.of(Instant.EPOCH));
+    }
+}
