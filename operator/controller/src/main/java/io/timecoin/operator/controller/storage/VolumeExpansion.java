@@ -28,7 +28,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Expands volumes to {@code storage.size}, and towards {@code storage.maxSize} as they fill, without restarting Pods. */
 public final class VolumeExpansion {
@@ -36,11 +39,19 @@ public final class VolumeExpansion {
     /** HTTP status for a change that is well-formed but invalid. */
     private static final int UNPROCESSABLE = 422;
 
+    /** Conditions of a claim whose expansion the API server accepted, and the provider or the host then failed. */
+    private static final Set<String> RESIZE_ERRORS =
+            Set.of("ControllerResizeError", "NodeResizeError");
+
+    /** The most characters of a provider's error that are quoted; a condition quotes several. */
+    private static final int MAX_ERROR = 400;
+
     private final TimeNetwork network;
     private final ClusterView cluster;
     private final Applier applier;
     private final StorageClasses classes;
     private final List<String> refused = new ArrayList<>();
+    private final List<String> failed = new ArrayList<>();
     private final List<String> growing = new ArrayList<>();
     private final List<String> larger = new ArrayList<>();
     private final List<String> withheld = new ArrayList<>();
@@ -78,12 +89,9 @@ public final class VolumeExpansion {
     }
 
     private ConditionResult condition(int volumes) {
-        if (!refused.isEmpty()) {
+        if (!refused.isEmpty() || !failed.isEmpty()) {
             return ConditionResult.no(
-                    ConditionType.VOLUMES_MATCH,
-                    ConditionReason.VOLUME_GROWTH_REFUSED,
-                    MessageText.abbreviate(refused)
-                            + "; revert storage.size or storage.maxSize, set allowVolumeExpansion on the class, or add a pool with another class and shrink this one");
+                    ConditionType.VOLUMES_MATCH, ConditionReason.VOLUME_GROWTH_REFUSED, refusals());
         }
         if (growing.isEmpty() && !larger.isEmpty()) {
             return ConditionResult.no(
@@ -106,6 +114,21 @@ public final class VolumeExpansion {
                         MessageText.abbreviate(growing));
     }
 
+    private String refusals() {
+        List<String> parts = new ArrayList<>();
+        if (!failed.isEmpty()) {
+            parts.add(
+                    MessageText.abbreviate(failed)
+                            + "; Kubernetes retries the expansion, so remove the cause at the storage provider, or add a pool with larger volumes and shrink this one");
+        }
+        if (!refused.isEmpty()) {
+            parts.add(
+                    MessageText.abbreviate(refused)
+                            + "; revert storage.size or storage.maxSize, set allowVolumeExpansion on the class, or add a pool with another class and shrink this one");
+        }
+        return String.join("; ", parts);
+    }
+
     private void expand(
             PersistentVolumeClaim claim,
             StorageSpec storage,
@@ -123,7 +146,10 @@ public final class VolumeExpansion {
         } else if (isSmaller(requested, wanted)) {
             request(claim, wanted, Map.of());
         } else if (isSmaller(capacity(claim), wanted)) {
-            growing.add(describe(claim, wanted));
+            String measured = describe(claim, wanted);
+            resizeError(claim)
+                    .ifPresentOrElse(
+                            why -> failed.add(measured + ": " + why), () -> growing.add(measured));
         } else if (isSmaller(wanted, requested)) {
             larger.add("%s asks for %s, the spec for %s".formatted(nameOf(claim), requested, size));
         } else if (max.isPresent() && disk.isPresent() && !claim.isMarkedForDeletion()) {
@@ -194,6 +220,17 @@ public final class VolumeExpansion {
             return Optional.of(
                     e.getStatus() == null ? "refused" : String.valueOf(e.getStatus().getMessage()));
         }
+    }
+
+    private static Optional<String> resizeError(PersistentVolumeClaim claim) {
+        return Stream.ofNullable(claim.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> RESIZE_ERRORS.contains(condition.getType()))
+                .filter(condition -> "True".equals(condition.getStatus()))
+                .findFirst()
+                .map(error -> Objects.requireNonNullElse(error.getMessage(), error.getType()))
+                .map(message -> message.strip().replaceAll("\\s+", " "))
+                .map(line -> line.length() > MAX_ERROR ? line.substring(0, MAX_ERROR) + "…" : line);
     }
 
     private static boolean isBound(PersistentVolumeClaim claim) {
