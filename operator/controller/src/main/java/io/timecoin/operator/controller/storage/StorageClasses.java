@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StorageClasses {
     static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
+
+    /** Kubernetes still honours this earlier form. */
+    private static final String IS_DEFAULT_BETA =
+            "storageclass.beta.kubernetes.io/is-default-class";
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})");
     private static final int FS_GROUP_SINCE_MINOR = 32;
@@ -65,8 +72,7 @@ public final class StorageClasses {
 
     private Optional<StorageClass> find(@Nullable String name) {
         if (name == null) {
-            return unlessForbidden(
-                    () -> all().stream().filter(StorageClasses::isDefault).findFirst());
+            return unlessForbidden(() -> defaultOf(all()));
         }
         return KubernetesResourceUtil.isValidSubdomainName(name)
                 ? read(client.storage().v1().storageClasses().withName(name))
@@ -94,8 +100,24 @@ public final class StorageClasses {
         return version.lookingAt() && Integer.parseInt(version.group(1)) >= FS_GROUP_SINCE_MINOR;
     }
 
+    /** Of several default classes, Kubernetes takes the newest, and of equally new ones the first by name. */
+    static Optional<StorageClass> defaultOf(List<StorageClass> classes) {
+        return classes.stream()
+                .filter(StorageClasses::isDefault)
+                .min(
+                        Comparator.comparing(StorageClasses::createdAt)
+                                .reversed()
+                                .thenComparing(found -> found.getMetadata().getName()));
+    }
+
+    private static Instant createdAt(StorageClass storageClass) {
+        return Instant.parse(storageClass.getMetadata().getCreationTimestamp());
+    }
+
     private static boolean isDefault(StorageClass storageClass) {
-        return Labels.findAnnotation(storageClass, IS_DEFAULT).filter("true"::equals).isPresent();
+        return Stream.of(IS_DEFAULT, IS_DEFAULT_BETA)
+                .flatMap(key -> Labels.findAnnotation(storageClass, key).stream())
+                .anyMatch("true"::equals);
     }
 
     private static <T> Optional<T> read(Resource<T> object) {
