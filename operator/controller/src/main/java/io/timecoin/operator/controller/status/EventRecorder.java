@@ -15,9 +15,18 @@ import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Emits Kubernetes events for a TimeNetwork, and logs them. */
-public record EventRecorder(KubernetesClient client, TimeNetwork network) {
+/** Emits Kubernetes events for a TimeNetwork, and logs them. It is not thread-safe. */
+public final class EventRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
+
+    private final KubernetesClient client;
+    private final TimeNetwork network;
+    private long lastEpochNanos;
+
+    public EventRecorder(KubernetesClient client, TimeNetwork network) {
+        this.client = client;
+        this.network = network;
+    }
 
     /** Emits an event of the rollout core. */
     public void emit(RolloutEvent event, Instant now) {
@@ -34,11 +43,17 @@ public record EventRecorder(KubernetesClient client, TimeNetwork network) {
         }
     }
 
+    /** Timestamps have whole seconds, and kubectl lists the events of one second by name. So names ascend, as those of Kubernetes do. */
+    private String nextName(Instant now) {
+        lastEpochNanos = Math.max(lastEpochNanos + 1, ChronoUnit.NANOS.between(Instant.EPOCH, now));
+        return "%s.%016x".formatted(network.getMetadata().getName(), lastEpochNanos);
+    }
+
     private Event event(String reason, String message, boolean warning, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         ObjectMeta metadata =
                 new ObjectMetaBuilder()
-                        .withGenerateName(network.getMetadata().getName() + ".")
+                        .withName(nextName(now))
                         .withNamespace(network.getMetadata().getNamespace())
                         .build();
         return new EventBuilder()
