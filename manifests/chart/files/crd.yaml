@@ -32,6 +32,9 @@ spec:
     - jsonPath: .status.rollout.summary
       name: ROLLOUT
       type: string
+    - jsonPath: .status.rollout.image
+      name: TARGET
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
@@ -1918,7 +1921,8 @@ spec:
                   paused:
                     default: false
                     description: 'Pauses the rollout: no masternode is replaced, deadlines
-                      are suspended, and the status shows the plan.'
+                      are suspended, and the status shows the plan. To end the pause,
+                      run timenet resume or set this to false.'
                     type: boolean
                   progressDeadline:
                     default: 10m

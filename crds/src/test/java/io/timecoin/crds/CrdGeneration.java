@@ -32,6 +32,7 @@ final class CrdGeneration {
                     "HANDSHAKES",
                     "HEIGHT",
                     "ROLLOUT",
+                    "TARGET",
                     "AGE",
                     "IMAGE",
                     "QUORUM",

@@ -40,6 +40,10 @@ import java.io.Serial;
         jsonPath = ".status.rollout.summary",
         type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
+        name = "TARGET",
+        jsonPath = ".status.rollout.image",
+        type = AdditionalPrinterColumn.Type.STRING)
+@AdditionalPrinterColumn(
         name = "AGE",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)

@@ -68,7 +68,7 @@ public record RolloutSpec(
         @JsonPropertyDescription("Action to take when a wave fails.") @Default("Rollback")
                 FailureAction onFailure,
         @JsonPropertyDescription(
-                        "Pauses the rollout: no masternode is replaced, deadlines are suspended, and the status shows the plan.")
+                        "Pauses the rollout: no masternode is replaced, deadlines are suspended, and the status shows the plan. To end the pause, run timenet resume or set this to false.")
                 @Default("false")
                 boolean paused,
         @JsonPropertyDescription(
