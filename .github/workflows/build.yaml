@@ -66,8 +66,9 @@ jobs:
       - uses: actions/setup-java@v6
         id: arm64
         with: {distribution: temurin, java-version: "25", java-package: jre, architecture: aarch64}
+      # Nothing is restored from other runs, because this job signs what it builds.
       - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: "25", cache: maven}
+        with: {distribution: temurin, java-version: "25"}
       - uses: docker/login-action@v4
         with:
           registry: ${{ vars.REGISTRY_HOST }}

@@ -60,6 +60,15 @@ class VersionTest {
     }
 
     @Test
+    void theJobThatSignsAReleaseRestoresNoCache() throws IOException {
+        String workflow = Files.readString(Path.of("../../.github/workflows/build.yaml"));
+
+        assertThat(workflow.substring(workflow.indexOf("\n  release:")))
+                .contains("cosign sign")
+                .doesNotContain("cache");
+    }
+
+    @Test
     void programsReportIt() {
         CliContext context = CliContext.ofProcess();
 
