@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.node.status.DiskSpace;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -97,6 +98,13 @@ class StorageIT {
                     Behaviour.GOOD);
 
             cluster.awaitTrue("3Gi", () -> size(cluster, "data-testnet-gold-0-0").equals("3Gi"));
+            // The claim can have grown before the status is about this spec.
+            Long generation =
+                    cluster.find(TimeNetwork.class, "testnet")
+                            .orElseThrow()
+                            .getMetadata()
+                            .getGeneration();
+            cluster.await("observed", status -> generation.equals(status.observedGeneration()));
             assertThat(cluster.awaitCondition("VolumesMatch", "AsExpected").getMessage())
                     .contains("data-testnet-gold-1-0 does not grow, because its file system");
             assertThat(size(cluster, "data-testnet-gold-1-0")).isEqualTo("2Gi");

@@ -23,8 +23,8 @@ class OperatorMetricsTest {
 
         metrics.removeNamespace("dropped");
         assertThat(registry.getMeters())
-                .extracting(meter -> meter.getId().getTag("namespace"))
-                .containsOnly("kept");
+                .isNotEmpty()
+                .allMatch(meter -> "kept".equals(meter.getId().getTag("namespace")));
 
         int ofOneNetwork = registry.getMeters().size();
         export("dropped", "first");
