@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
@@ -50,6 +51,17 @@ record StatefulSetManager(
             String genesis,
             boolean isHibernated,
             Optional<String> volumeMark) {
+        Inputs withRetainedClaim() {
+            return new Inputs(
+                    network,
+                    masternode,
+                    revision,
+                    claim.retained(),
+                    genesis,
+                    isHibernated,
+                    volumeMark);
+        }
+
         Inputs withVolumeMark(Optional<String> mark) {
             return new Inputs(network, masternode, revision, claim, genesis, isHibernated, mark);
         }
@@ -263,7 +275,13 @@ record StatefulSetManager(
     private void apply(
             MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
-        Inputs inputs = inputs(masternode, live(masternode), revision, isHibernated);
+        Inputs planned = inputs(masternode, live(masternode), revision, isHibernated);
+        boolean needsOwnedClaim =
+                live(masternode).isEmpty() && planned.claim().reclaim() == ReclaimPolicy.DELETE;
+        Inputs inputs =
+                needsOwnedClaim && claims.createOwned(statefulSet(planned), applier)
+                        ? planned.withRetainedClaim()
+                        : planned;
         applier.apply(inputs, () -> statefulSet(inputs), live(masternode));
     }
 

@@ -13,6 +13,7 @@ import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.storage.UnboundClaims;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
@@ -274,15 +275,10 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
         return new RestoreJobs(network, spec);
     }
 
-    /** Builds the claim as the StatefulSet would, so that the StatefulSet later uses it. */
     private PersistentVolumeClaim claim(StatefulSet set) {
-        return set.getSpec()
-                .getVolumeClaimTemplates()
-                .getFirst()
+        return MasternodeStatefulSet.claimOf(set, names())
                 .edit()
                 .editMetadata()
-                .withName(names().claim(masternode(set)))
-                .withNamespace(network.getMetadata().getNamespace())
                 .addToAnnotations(Labels.RESTORED, "false")
                 .endMetadata()
                 .build();

@@ -103,6 +103,19 @@ public final class MasternodeStatefulSet {
                 : ReclaimPolicy.RETAIN;
     }
 
+    /** Builds the claim of a StatefulSet as its controller would, which then uses it instead of creating one. */
+    public static PersistentVolumeClaim claimOf(StatefulSet set, Names names) {
+        return set.getSpec()
+                .getVolumeClaimTemplates()
+                .getFirst()
+                .edit()
+                .editMetadata()
+                .withName(names.claim(Labels.find(set, Labels.MASTERNODE).orElseThrow()))
+                .withNamespace(set.getMetadata().getNamespace())
+                .endMetadata()
+                .build();
+    }
+
     /** The value of {@code whenDeleted} in the retention policy. */
     public static String whenDeleted(ReclaimPolicy reclaim) {
         return TimeNetworkCodec.text(reclaim);

@@ -24,6 +24,16 @@ public final class Ownership {
                         .build());
     }
 
+    /** Returns the network as the owner of a claim. It is not the controller, because a StatefulSet may still be that. */
+    public static OwnerReference ofClaim(TimeNetwork network) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(network.getApiVersion())
+                .withKind(network.getKind())
+                .withName(network.getMetadata().getName())
+                .withUid(network.getMetadata().getUid())
+                .build();
+    }
+
     /**
      * Returns the owners of the genesis and keys: none on a shared chain, or if any volume is retained. They are
      * retained or deleted together, because chain data needs its genesis, and the genesis needs its members' keys.

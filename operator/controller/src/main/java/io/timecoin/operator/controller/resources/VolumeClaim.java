@@ -22,6 +22,11 @@ public record VolumeClaim(
     /** One host at a time may use the volume. */
     public static final String READ_WRITE_ONCE = "ReadWriteOnce";
 
+    /** Returns the same template for a StatefulSet that does not own its claim. */
+    public VolumeClaim retained() {
+        return new VolumeClaim(size, storageClassName, accessMode, ReclaimPolicy.RETAIN);
+    }
+
     /** Reads the claim template of a live StatefulSet, which is immutable. */
     public static VolumeClaim of(StatefulSet live, ReclaimPolicy reclaim) {
         PersistentVolumeClaimSpec claim =

@@ -2,7 +2,6 @@ package io.timecoin.operator.controller.storage;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -120,15 +119,7 @@ public final class Retention {
         if (wanted == ReclaimPolicy.RETAIN && claim.hasOwnerReferenceFor(network)) {
             release(claim, network);
         } else if (wanted == ReclaimPolicy.DELETE && isSpecComplete && isFreeToOwn(claim)) {
-            // Not as its controller: the StatefulSet may still be that.
-            patchOwners(
-                    claim,
-                    new OwnerReferenceBuilder()
-                            .withApiVersion(network.getApiVersion())
-                            .withKind(network.getKind())
-                            .withName(network.getMetadata().getName())
-                            .withUid(network.getMetadata().getUid())
-                            .build());
+            patchOwners(claim, Ownership.ofClaim(network));
         }
     }
 

@@ -6,16 +6,22 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.StorageSpec;
+import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
+import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
+import io.timecoin.operator.controller.resources.Ownership;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Determines the volume claim of each masternode. */
 public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClasses classes) {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeClaims.class);
 
     /**
      * Returns a masternode's claim: that of its live StatefulSet, or else the one that the spec asks for.
@@ -39,6 +45,24 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
                 wanted.storageClassName(),
                 classes.accessMode(wanted.storageClassName()),
                 reclaim);
+    }
+
+    /**
+     * Creates the claim of a new StatefulSet, with the network as its owner. An owner that is added later, even by the StatefulSet
+     * controller, conflicts with the scheduler's and the provisioner's updates of the claim.
+     *
+     * @return whether the network owns the claim; if not, the StatefulSet has to, and {@link Retention} takes it over
+     */
+    public boolean createOwned(StatefulSet planned, Applier applier) {
+        PersistentVolumeClaim claim = MasternodeStatefulSet.claimOf(planned, cluster.names());
+        claim.getMetadata().setOwnerReferences(List.of(Ownership.ofClaim(network)));
+        try {
+            return applier.createOnce(claim).hasOwnerReferenceFor(network);
+        } catch (IncidentException refusal) {
+            // If the cause lasts, the StatefulSet's events or the condition VolumesMatch report it.
+            LOG.info("leaving a claim to its StatefulSet: {}", refusal.incident().message());
+            return false;
+        }
     }
 
     /** Returns the claim that goes when this masternode is scaled down; empty if it is retained. */

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Derives who owns a masternode's claim. Under {@code reclaim: Delete} it is the network, so that deleting a StatefulSet
- * deletes no data. Until then it is the StatefulSet, as with a new claim and with operators before 1.5.0, so that the
- * volume goes with the network at every moment.
+ * deletes no data. A claim that the operator has not created belongs to the StatefulSet until then, as with operators
+ * before 1.5.0, so that the volume goes with the network at every moment.
  */
 record VolumePolicy(TimeNetwork network, ClusterView cluster) {
     /** Returns the policy of a masternode's volume. A removed pool keeps its last one, which the owners show. */

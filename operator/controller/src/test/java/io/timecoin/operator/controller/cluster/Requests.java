@@ -17,6 +17,8 @@ final class Requests implements Interceptor {
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final List<String> reads = new CopyOnWriteArrayList<>();
     private final List<String> conflicts = new CopyOnWriteArrayList<>();
+    private final AtomicReference<Optional<String>> failing =
+            new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<Runnable>> beforeStatusWrite =
             new AtomicReference<>(Optional.empty());
 
@@ -25,8 +27,22 @@ final class Requests implements Interceptor {
         beforeStatusWrite.set(Optional.of(action));
     }
 
+    /** Keeps the client from sending writes of this resource, except dry runs, as if it had died just before. */
+    void failWritesOf(String plural) {
+        failing.set(Optional.of("/" + plural + "/"));
+    }
+
+    void failNothing() {
+        failing.set(Optional.empty());
+    }
+
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+        if (!request.method().equals("GET")
+                && !request.uri().toString().contains("dryRun")
+                && failing.get().filter(request.uri().getPath()::contains).isPresent()) {
+            throw new IllegalStateException("the test fails " + request.uri().getPath());
+        }
         if (!request.method().equals("GET") && request.uri().getPath().endsWith("/status")) {
             beforeStatusWrite.getAndSet(Optional.empty()).ifPresent(Runnable::run);
         }

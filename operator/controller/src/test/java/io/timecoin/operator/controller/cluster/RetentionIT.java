@@ -102,6 +102,79 @@ class RetentionIT {
         }
     }
 
+    /** Any later change of a claim's owners would conflict with the writes that bind it. */
+    @Test
+    void newClaimsAreCreatedWithTheirFinalOwnerAndGoWithTheNetworkEvenIfTheyNeverBind(
+            ApiServer.Running server) {
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.stopControllers();
+            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+            cluster.awaitTrue("created", () -> cluster.all(StatefulSet.class).size() == 4);
+            cluster.stopOperator();
+
+            assertThat(cluster.all(PersistentVolumeClaim.class)).hasSize(4);
+            assertNothingIsRetained(cluster);
+            assertThat(policies(cluster)).containsOnly("Retain");
+            assertThat(cluster.all(StatefulSet.class))
+                    .allMatch(set -> set.getMetadata().getGeneration() == 1);
+
+            cluster.deleteNetwork();
+            GarbageCollector collector =
+                    new GarbageCollector(cluster.client, server.watches(), cluster.namespace());
+            cluster.awaitTrue(
+                    "no claim left",
+                    () -> {
+                        collector.step();
+                        return cluster.all(PersistentVolumeClaim.class).isEmpty();
+                    });
+        }
+    }
+
+    @Test
+    void aChangeOfReclaimDoesNotWaitForClaimsToBind(ApiServer.Running server) {
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.stopControllers();
+            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+            cluster.awaitTrue("created", () -> cluster.all(StatefulSet.class).size() == 4);
+
+            change(cluster, "Retain", "hibernated: false");
+            cluster.awaitTrue(
+                    "released", () -> unowned(cluster, PersistentVolumeClaim.class).size() == 4);
+            assertEverythingIsRetained(cluster);
+
+            change(cluster, "Delete", "hibernated: false");
+            cluster.awaitTrue(
+                    "owned", () -> unowned(cluster, PersistentVolumeClaim.class).isEmpty());
+        }
+    }
+
+    @Test
+    void aClaimThatIsLeftWithoutItsStatefulSetIsUsedByTheNextOperator(ApiServer.Running server) {
+        Requests requests = new Requests();
+        try (TestCluster cluster =
+                new TestCluster(server, TestCluster.YAML, _ -> server.client(requests))) {
+            requests.failWritesOf("statefulsets");
+            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+            cluster.awaitTrue("a claim", () -> !cluster.all(PersistentVolumeClaim.class).isEmpty());
+            cluster.stopOperator();
+            String left =
+                    cluster.all(PersistentVolumeClaim.class).getFirst().getMetadata().getUid();
+            assertThat(cluster.all(StatefulSet.class)).isEmpty();
+            assertThat(cluster.ownersOf(PersistentVolumeClaim.class)).containsOnly("TimeNetwork");
+
+            requests.failNothing();
+            cluster.startOperator();
+
+            cluster.await("running", TestCluster::isComplete);
+            cluster.awaitCondition("VolumesMatch", "AsExpected");
+            assertThat(cluster.all(PersistentVolumeClaim.class))
+                    .hasSize(4)
+                    .anyMatch(claim -> claim.getMetadata().getUid().equals(left));
+            assertNothingIsRetained(cluster);
+            assertThat(policies(cluster)).containsOnly("Retain");
+        }
+    }
+
     /** Refuses a network as the owner of a claim, as OpenShift does without the permission to delete claims. */
     private static void refuseOwner(ApiServer.Running server, TestCluster cluster) {
         server.apply(
