@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.cloud.tools.jib.api.CacheDirectoryCreationException;
 import com.google.cloud.tools.jib.api.Containerizer;
-import com.google.cloud.tools.jib.api.CredentialRetriever;
 import com.google.cloud.tools.jib.api.ImageReference;
 import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
 import com.google.cloud.tools.jib.api.Jib;
@@ -17,11 +16,9 @@ import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.google.cloud.tools.jib.api.buildplan.Port;
-import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 import com.google.cloud.tools.jib.json.JsonTemplateMapper;
 import io.timecoin.api.file.Fsync;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.NativeCode;
@@ -138,8 +135,8 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
             Thread.currentThread().interrupt();
             throw CommandException.failed(notPulled(name, "interrupted"));
         } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
-            String reason = unreachable.orElse(String.valueOf(unwrap(e).getMessage()));
-            throw new CommandException(ExitCode.FAILED, notPulled(name, reason), e);
+            String reason = unreachable.orElse(RegistryFailures.describe(e));
+            throw CommandException.failed(notPulled(name, reason));
         }
     }
 
@@ -181,19 +178,8 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
 
     private static RegistryImage inRegistry(ImageReference name) {
         RegistryImage image = RegistryImage.named(name);
-        credentials(name).forEach(image::addCredentialRetriever);
+        DockerLogins.of(name).forEach(image::addCredentialRetriever);
         return image;
-    }
-
-    /** Returns the credential sources for a registry, in Docker's order. */
-    static List<CredentialRetriever> credentials(ImageReference name) {
-        CredentialRetrieverFactory known = CredentialRetrieverFactory.forImage(name, _ -> {});
-        String folder = System.getenv().getOrDefault("DOCKER_CONFIG", "");
-        return List.of(
-                folder.isEmpty()
-                        ? known.dockerConfig()
-                        : known.dockerConfig(Path.of(folder, "config.json")),
-                known.wellKnownCredentialHelpers());
     }
 
     private void write(ContainerImage image, Containerizer target) throws IOException {
@@ -214,14 +200,10 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
             throw CommandException.failed(
                     "image " + image.name() + " was not written: interrupted");
         } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
-            throw notWritten(image.name(), unwrap(e));
+            throw notWritten(image.name(), e);
         } finally {
             StateFiles.deleteTree(folder);
         }
-    }
-
-    private static Throwable unwrap(Exception e) {
-        return e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
     }
 
     private Containerizer cached(Containerizer target) {
@@ -233,10 +215,8 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
 
     static CommandException notWritten(
             io.timecoin.crds.v1alpha1.ImageReference image, Throwable cause) {
-        return new CommandException(
-                ExitCode.FAILED,
-                "image " + image + " was not written: " + cause.getMessage(),
-                cause);
+        return CommandException.failed(
+                "image " + image + " was not written: " + RegistryFailures.describe(cause));
     }
 
     private JibContainerBuilder builder(ContainerImage image, Path folder) throws IOException {

@@ -14,7 +14,6 @@ import com.google.cloud.tools.jib.image.json.V22ManifestListTemplate;
 import com.google.cloud.tools.jib.registry.RegistryClient;
 import com.google.cloud.tools.jib.registry.credentials.CredentialRetrievalException;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.ExitCode;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import java.io.Closeable;
 import java.io.IOException;
@@ -43,7 +42,7 @@ public record ImageIndex(ImageReference name, List<String> processors) {
      * @throws CommandException if the registry cannot be reached, or refuses the login or the repository
      */
     public void requireRegistry() {
-        requireRegistry(ContainerWriter.credentials(ContainerWriter.jibName(name.toString())));
+        requireRegistry(DockerLogins.of(ContainerWriter.jibName(name.toString())));
     }
 
     void requireRegistry(List<CredentialRetriever> logins) {
@@ -57,22 +56,25 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         try (Closeable _ = check::shutDown) {
             check.run(logIn(index, logins, check));
         } catch (IOException | RegistryException | CredentialRetrievalException e) {
-            throw new CommandException(ExitCode.FAILED, refusal + explain(e, index), e);
+            throw CommandException.failed(refusal + explain(e, index));
         }
     }
 
     private static String explain(
             Exception failure, com.google.cloud.tools.jib.api.ImageReference index) {
         return switch (failure) {
-            case RegistryUnauthorizedException _ ->
-                    "the registry refuses the login, or does not let it push to %s; run docker login %s"
-                            .formatted(index.getRepository(), index.getRegistry());
+            case RegistryUnauthorizedException refusal ->
+                    "the registry refuses the login, or does not let it push to %s%s; run docker login %s"
+                            .formatted(
+                                    index.getRepository(),
+                                    RegistryFailures.answer(refusal),
+                                    index.getRegistry());
             case RegistryException missing
                     when missing.getCause() instanceof ResponseException response
                             && response.getStatusCode() == HttpURLConnection.HTTP_NOT_FOUND ->
                     "the registry has no repository %s; create it first"
                             .formatted(index.getRepository());
-            default -> String.valueOf(failure.getMessage());
+            default -> RegistryFailures.describe(failure);
         };
     }
 
@@ -81,7 +83,7 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         var index = ContainerWriter.jibName(name.toString());
         var http = new FailoverHttpClient(ContainerWriter.isOnThisMachine(index), false, _ -> {});
         try {
-            RegistryClient registry = logIn(index, ContainerWriter.credentials(index), http);
+            RegistryClient registry = logIn(index, DockerLogins.of(index), http);
             V22ManifestListTemplate list = new V22ManifestListTemplate();
             for (String processor : processors) {
                 list.addManifest(

@@ -44,7 +44,7 @@ public final class RegistryPull {
             throw notPulled(image, unreachable.get());
         }
         RegistryImage inRegistry = RegistryImage.named(source);
-        ContainerWriter.credentials(source).forEach(inRegistry::addCredentialRetriever);
+        DockerLogins.of(source).forEach(inRegistry::addCredentialRetriever);
         Queue<String> digests = new ConcurrentLinkedQueue<>(source.getDigest().stream().toList());
         Path cache = archive.resolveSibling("layers");
         Containerizer target =
@@ -65,7 +65,7 @@ public final class RegistryPull {
                     .setPlatforms(Set.of(new Platform(Architecture.current().label(), "linux")))
                     .containerize(target);
         } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
-            throw notPulled(image, String.valueOf(e.getMessage()));
+            throw notPulled(image, RegistryFailures.describe(e));
         }
         return digests.stream().findFirst();
     }
