@@ -46,9 +46,17 @@ final class JsonHttp {
         }
     }
 
+    private static HttpRequest.Builder authorized(HttpRequest.Builder builder, String token) {
+        try {
+            return builder.header("Authorization", "Bearer " + token);
+        } catch (IllegalArgumentException quotesTheToken) {
+            throw new TestnetException(
+                    "the token has a character that HTTP does not allow, such as a line break");
+        }
+    }
+
     private String send(HttpRequest.Builder builder, String token) {
-        HttpRequest request =
-                builder.header("Authorization", "Bearer " + token).timeout(TIMEOUT).build();
+        HttpRequest request = authorized(builder, token).timeout(TIMEOUT).build();
         String what = request.method() + " " + request.uri();
         try {
             HttpResponse<String> response =

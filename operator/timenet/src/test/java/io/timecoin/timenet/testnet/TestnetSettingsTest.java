@@ -14,12 +14,14 @@ import io.timecoin.wallet.Mnemonic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TestnetSettingsTest {
     @TempDir Path folder;
@@ -63,6 +65,19 @@ class TestnetSettingsTest {
     void anInvalidVariableIsNamed(String variable, String value, String advice) {
         assertThatThrownBy(() -> read(Map.of(variable, value)))
                 .hasMessageContainingAll(variable, advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"%s\n", "\uFEFF%s", "%s\nsecond line", "\"%s\"", "%s a a a a a a a a a a a"})
+    void aMalformedSecretIsNotQuoted(String form) {
+        String secret = "marked0123456789abcdef";
+        for (String variable : List.of(TestnetSettings.TOKEN, TestnetSettings.RECOVERY_PHRASE)) {
+            assertThatThrownBy(() -> read(Map.of(variable, form.replace("%s", secret))))
+                    .hasMessageContaining(variable)
+                    .hasMessageNotContaining(secret)
+                    .hasNoCause();
+        }
     }
 
     @Test
