@@ -33,7 +33,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Records the events, Pod deletions and logs of one upgrade on Kubernetes, in the form that {@link UpgradeSteps} reads. */
 final class UpgradeRecorder implements AutoCloseable {
@@ -42,8 +41,6 @@ final class UpgradeRecorder implements AutoCloseable {
 
     /** How much of a deleted Pod's log is read: more than the delay with which its deletion is noticed. */
     private static final int RECENT_SECONDS = 10;
-
-    private static final Pattern LOG_LINE = Pattern.compile("\\d{4}-\\S+Z .*");
 
     private final KubernetesClient client;
     private final String namespace;
@@ -154,7 +151,7 @@ final class UpgradeRecorder implements AutoCloseable {
         client.pods().inNamespace(namespace).withLabels(labels).list().getItems().stream()
                 .filter(UpgradeRecorder::isMasternode)
                 .flatMap(pod -> resource(pod).getLog().lines())
-                .filter(LOG_LINE.asMatchPredicate())
+                .filter(line -> line.startsWith("{"))
                 .forEach(recording::add);
         return List.copyOf(recording);
     }

@@ -22,10 +22,12 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     public static final String POD_DELETED = "PodDeleted";
 
     /** Part of the line that a node logs when its drain is over and the quorum can tolerate losing it. */
-    public static final String STOPPING = "consensus stopping";
+    public static final String STOPPING = "\"formattedMessage\":\"stopping\"";
 
     private static final double MAX_MULTIPLE = 1.4;
-    private static final Pattern JVM_START = Pattern.compile(" millisSinceProcessStart=(\\d+)");
+    private static final Pattern LOG_TIME = Pattern.compile("\\{\"timestamp\":(\\d+),");
+    private static final Pattern JVM_START =
+            Pattern.compile("\"millisSinceProcessStart\":\"(\\d+)");
 
     /** The steps of a wave that restarts one masternode. */
     public record Wave(
@@ -45,6 +47,10 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
 
     private record Entry(Instant time, String text) {
         static Entry parse(String line) {
+            Matcher log = LOG_TIME.matcher(line);
+            if (log.lookingAt()) {
+                return new Entry(Instant.ofEpochMilli(Long.parseLong(log.group(1))), line);
+            }
             String[] parts = line.split(" ", 2);
             return new Entry(Instant.parse(parts[0]), parts[1]);
         }
@@ -53,8 +59,8 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     /**
      * Reads the recording of one upgrade.
      *
-     * @param recording lines of the form {@code TIME TEXT}, in any order: the reasons of the operator's events, {@link
-     *     #POD_DELETED}, and the logs of the old and the new nodes
+     * @param recording in any order, the JSON log lines of the old and the new nodes, and lines {@code TIME TEXT} whose
+     *     text is the reason of an event or {@link #POD_DELETED}
      * @throws CommandException if a step is missing
      */
     public static UpgradeSteps of(List<String> recording, Duration stableFor) {

@@ -22,14 +22,14 @@ class UpgradeStepsTest {
             2027-01-04T10:00:29.500Z PodDeleted
             2027-01-04T10:00:47.000Z WavePassed
             2027-01-04T10:00:47.160Z RolloutComplete
-            2027-01-04T10:00:32.500Z INFO  consensus stopping because=NOW
-            2027-01-04T10:00:08.800Z INFO  consensus stopping because=NOW
-            2027-01-04T10:00:14.000Z INFO  node node started name=gold-0 millisSinceProcessStart=2200
-            2027-01-04T10:00:14.900Z INFO  peers handshake completed peer=gold-1
-            2027-01-04T10:00:18.200Z INFO  peers handshake completed peer=gold-2
-            2027-01-04T10:00:36.500Z INFO  peers handshake completed peer=gold-1
-            2027-01-04T10:00:36.000Z INFO  node node started name=gold-1 millisSinceProcessStart=900
-            2027-01-04T10:00:36.600Z INFO  peers handshake completed peer=gold-0
+            {"timestamp":1799056832500,"level":"INFO","loggerName":"consensus","kvpList": [{"because":"NOW"}],"formattedMessage":"stopping","throwable":null}
+            {"timestamp":1799056808800,"level":"INFO","loggerName":"consensus","kvpList": [{"because":"NOW"}],"formattedMessage":"stopping","throwable":null}
+            {"timestamp":1799056814000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-0"},{"millisSinceProcessStart":"2200"}],"formattedMessage":"node started","throwable":null}
+            {"timestamp":1799056814900,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-1"}],"formattedMessage":"handshake completed","throwable":null}
+            {"timestamp":1799056818200,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-2"}],"formattedMessage":"handshake completed","throwable":null}
+            {"timestamp":1799056836500,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-1"}],"formattedMessage":"handshake completed","throwable":null}
+            {"timestamp":1799056836000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-1"},{"millisSinceProcessStart":"900"}],"formattedMessage":"node started","throwable":null}
+            {"timestamp":1799056836600,"level":"INFO","loggerName":"peers","kvpList": [{"peer":"gold-0"}],"formattedMessage":"handshake completed","throwable":null}
             """
                     .lines()
                     .toList();
@@ -66,8 +66,8 @@ class UpgradeStepsTest {
 
     @Test
     void aMissingStepIsNotTakenFromAnotherWave() {
-        assertThatThrownBy(() -> UpgradeSteps.of(without("10:00:32.500Z"), STABLE_FOR))
-                .hasMessageContaining("no record of \"consensus stopping\"");
+        assertThatThrownBy(() -> UpgradeSteps.of(without("1799056832500"), STABLE_FOR))
+                .hasMessageContaining("no record of \"" + UpgradeSteps.STOPPING);
         assertThatThrownBy(() -> UpgradeSteps.of(without("10:00:29.100Z"), STABLE_FOR))
                 .hasMessageContaining("2 waves started and 1 passed");
     }
