@@ -1,4 +1,4 @@
-/** Tests of the commands that wait for a rollout. */
+/** Tests of the plan of a change. */
 @NullMarked
 package io.timecoin.timenet.command.plan;
 
