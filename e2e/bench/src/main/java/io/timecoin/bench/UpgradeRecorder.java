@@ -70,7 +70,7 @@ final class UpgradeRecorder implements AutoCloseable {
         events.addEventHandler(
                 onChange(event -> {
                     if (!earlier.contains(Cache.metaNamespaceKeyFunc(event))) {
-                        record(event.getReason());
+                        record(event.getReason() + ": " + event.getMessage());
                     }
                 }));
         informers =
@@ -141,7 +141,7 @@ final class UpgradeRecorder implements AutoCloseable {
     List<String> finish() throws InterruptedException, ExecutionException, TimeoutException {
         if (!Poller.until(
                 EVENT_TIMEOUT,
-                () -> lines.stream().anyMatch(line -> line.endsWith(" RolloutComplete")))) {
+                () -> lines.stream().anyMatch(line -> line.contains(" RolloutComplete")))) {
             throw CommandException.failed("benchmark aborted: no event RolloutComplete arrived");
         }
         List<String> recording = new ArrayList<>(lines);

@@ -1,6 +1,7 @@
 package io.timecoin.bench.metrics;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.crds.v1alpha1.TimeSpan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     public static final String STOPPING = "\"formattedMessage\":\"stopping\"";
 
     private static final double MAX_MULTIPLE = 1.4;
+    private static final Pattern TOTAL = Pattern.compile(" in (\\S+);");
     private static final Pattern LOG_TIME = Pattern.compile("\\{\"timestamp\":(\\d+),");
     private static final Pattern JVM_START =
             Pattern.compile("\"millisSinceProcessStart\":\"(\\d+)");
@@ -60,7 +62,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
      * Reads the recording of one upgrade.
      *
      * @param recording in any order, the JSON log lines of the old and the new nodes, and lines {@code TIME TEXT} whose
-     *     text is the reason of an event or {@link #POD_DELETED}
+     *     text is an event's reason and message, or {@link #POD_DELETED}
      * @throws CommandException if a step is missing
      */
     public static UpgradeSteps of(List<String> recording, Duration stableFor) {
@@ -85,11 +87,11 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
                                     entries.indexOf(ends.get(i)) + 1),
                             stableFor));
         }
-        Entry started = last(entries, "RolloutStarted");
+        // No event marks the start: RolloutStarted follows the preflight.
+        Entry complete = last(entries, "RolloutComplete");
+        Duration total = TimeSpan.parse(find(TOTAL, complete)).duration();
         return new UpgradeSteps(
-                between(started, starts.getFirst()),
-                List.copyOf(waves),
-                between(started, last(entries, "RolloutComplete")));
+                total.minus(between(starts.getFirst(), complete)), List.copyOf(waves), total);
     }
 
     private static Wave wave(List<Entry> entries, Duration stableFor) {
@@ -97,11 +99,7 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
         Entry drained = last(entries, STOPPING);
         Entry started = last(entries, "node started");
         Entry connected = last(entries, "handshake completed");
-        Matcher millis = JVM_START.matcher(started.text());
-        if (!millis.find()) {
-            throw missing(JVM_START.pattern());
-        }
-        Duration jvmStart = Duration.ofMillis(Long.parseLong(millis.group(1)));
+        Duration jvmStart = Duration.ofMillis(Long.parseLong(find(JVM_START, started)));
         return new Wave(
                 between(entries.getFirst(), deleted),
                 between(deleted, drained),
@@ -110,6 +108,14 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
                 between(started, connected),
                 between(connected, entries.getLast()).minus(stableFor),
                 stableFor);
+    }
+
+    private static String find(Pattern value, Entry entry) {
+        Matcher found = value.matcher(entry.text());
+        if (!found.find()) {
+            throw missing(value.pattern());
+        }
+        return found.group(1);
     }
 
     private static List<Entry> all(List<Entry> entries, String text) {

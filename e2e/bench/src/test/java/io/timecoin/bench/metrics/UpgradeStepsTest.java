@@ -13,15 +13,15 @@ class UpgradeStepsTest {
     /** The events come first, then the logs of the old and the new nodes, as the recorder returns them. */
     private static final List<String> RECORDING =
             """
-            2027-01-04T10:00:00.000Z RolloutStarted
             2027-01-04T10:00:04.400Z PreflightPassed
+            2027-01-04T10:00:04.450Z RolloutStarted
             2027-01-04T10:00:04.500Z WaveStarted
             2027-01-04T10:00:05.600Z PodDeleted
             2027-01-04T10:00:29.100Z WavePassed
             2027-01-04T10:00:29.200Z WaveStarted
             2027-01-04T10:00:29.500Z PodDeleted
             2027-01-04T10:00:47.000Z WavePassed
-            2027-01-04T10:00:47.160Z RolloutComplete
+            2027-01-04T10:00:47.200Z RolloutComplete: time-node:round-1 runs on 2 masternodes after 2 waves in 47.2s; 0 slots missed
             {"timestamp":1799056832500,"level":"INFO","loggerName":"consensus","kvpList": [{"because":"NOW"}],"formattedMessage":"stopping","throwable":null}
             {"timestamp":1799056808800,"level":"INFO","loggerName":"consensus","kvpList": [{"because":"NOW"}],"formattedMessage":"stopping","throwable":null}
             {"timestamp":1799056814000,"level":"INFO","loggerName":"node","kvpList": [{"name":"gold-0"},{"millisSinceProcessStart":"2200"}],"formattedMessage":"node started","throwable":null}
