@@ -66,7 +66,8 @@ final class VersionGate implements Gate {
                     "%s is in a crash loop: %d restarts%s"
                             .formatted(name, instance.restarts(), waiting.detail()));
         }
-        return Verdict.fail(name + " does not start: " + waiting.reason());
+        String state = waiting.isStarting() ? " is starting: " : " does not start: ";
+        return Verdict.fail(name + state + waiting.reason());
     }
 
     private static Verdict checkUnresponsive(

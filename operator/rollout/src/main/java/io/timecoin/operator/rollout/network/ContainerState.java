@@ -34,6 +34,11 @@ public sealed interface ContainerState {
             };
         }
 
+        /** Whether it is being created, and the platform has named no obstacle. */
+        public boolean isStarting() {
+            return reason.equals("ContainerCreating") || reason.equals("PodInitializing");
+        }
+
         /** Whether its Pod is being deleted, so that another one will follow. */
         public boolean isTerminating() {
             return name().equals("Terminating");

@@ -105,6 +105,15 @@ class VersionGateTest extends GateFixture {
     }
 
     @Test
+    void aContainerThatIsBeingCreatedIsNoProblem() {
+        change(
+                "gold-0",
+                one -> withContainer(one, new ContainerState.Waiting("ContainerCreating")));
+
+        assertFails("version: gold-0 is starting: ContainerCreating");
+    }
+
+    @Test
     void failsTemporarilyOnAnImagePullError() {
         change("gold-0", one -> withContainer(one, new ContainerState.Waiting("ErrImagePull")));
 
