@@ -14,7 +14,6 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Branch;
 import io.timecoin.node.recovery.PendingRewind;
@@ -132,17 +131,9 @@ class RewindTest {
         assertThat(reports)
                 .noneMatch(report ->
                         report instanceof NodeReport.Halted
-                                || (report instanceof NodeReport.EvidenceFound(Evidence found)
-                                        && !(isSecond && isAboutTheRewindBlock(found))));
+                                || report instanceof NodeReport.EvidenceFound);
         first.deliver(new NodeEvent.Submitted(0, rival));
         awaitInBlock(rival);
-    }
-
-    /** All rewind blocks share a voting ID, so a voter's signatures in two rewinds to one backup conflict. */
-    private boolean isAboutTheRewindBlock(Evidence evidence) {
-        long height = backup.head().height() + 1;
-        return (evidence instanceof Evidence.TwoVotes votes && votes.first().height() == height)
-                || (evidence instanceof Evidence.TwoProposals both && both.height() == height);
     }
 
     @Test

@@ -29,6 +29,7 @@ import io.timecoin.node.core.state.VoterActivity;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.step.Step;
@@ -346,11 +347,24 @@ public final class ConsensusDriver {
                 }
             }
             case ConsensusEffect.FoundEvidence(var evidence) -> {
-                step.add(new Write.SaveEvidence(evidence));
-                step.add(new NodeReport.EvidenceFound(evidence));
+                if (!isAboutRewindBlock(evidence)) {
+                    step.add(new Write.SaveEvidence(evidence));
+                    step.add(new NodeReport.EvidenceFound(evidence));
+                }
             }
             case ConsensusEffect.Halted(String sentence) -> halt(sentence);
         }
+    }
+
+    /** All rewind blocks share a voting ID, so an honest voter's signatures in two rewinds to one backup conflict. */
+    private boolean isAboutRewindBlock(Evidence evidence) {
+        long rewindBlock =
+                chain.isRewinding() ? chain.height() + 1 : chain.membership().branch().height();
+        return switch (evidence) {
+            case Evidence.TwoVotes votes -> votes.first().height() == rewindBlock;
+            case Evidence.TwoProposals proposals -> proposals.height() == rewindBlock;
+            case Evidence.TwoApprovals _ -> false;
+        };
     }
 
     /** Commits the decided block of this height, or has it prepared, unless block sync or a recovery has overtaken it. */
