@@ -20,6 +20,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.platform.kubernetes.Inheritance;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -140,15 +141,15 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
     }
 
     /**
-     * Validates an object with a server-side dry run. Retries are off, because the client would retry an unknown-field
+     * Returns an object as the API server and its webhooks would store it, without storing it. Retries are off, because the client would retry an unknown-field
      * error for a minute.
      */
-    public void dryRun(HasMetadata desired) throws IncidentException {
+    public <T extends HasMetadata> T dryRun(T desired) throws IncidentException {
         KubernetesClient once =
                 client.newClient(new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build())
                         .adapt(KubernetesClient.class);
         try {
-            once.resource(inheriting(desired, read(desired)))
+            return once.resource(inheriting(desired, read(desired)))
                     .dryRun()
                     .fieldManager(FIELD_MANAGER)
                     .forceConflicts()
@@ -221,6 +222,14 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
                     .flatMap(details -> details.getCauses().stream())
                     .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
         }
+    }
+
+    /** Whether the API server still has this network. The garbage collector removes at once what is created for one that is gone. */
+    public boolean isNetworkAlive() {
+        return read(StoredNetwork.class, network.getMetadata().getName())
+                .filter(live -> live.getMetadata().getUid().equals(network.getMetadata().getUid()))
+                .filter(live -> !live.isMarkedForDeletion())
+                .isPresent();
     }
 
     /** Whether the cluster is OpenShift, which assigns each namespace its own range of user IDs. */

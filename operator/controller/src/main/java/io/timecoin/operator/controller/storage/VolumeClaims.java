@@ -52,9 +52,15 @@ public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClas
      * controller, conflicts with the scheduler's and the provisioner's updates of the claim.
      *
      * @return whether the network owns the claim; if not, the StatefulSet has to, and {@link Retention} takes it over
+     * @throws IncidentException if the API server would refuse the StatefulSet, which then gets no claim
      */
-    public boolean createOwned(StatefulSet planned, Applier applier) {
-        PersistentVolumeClaim claim = MasternodeStatefulSet.claimOf(planned, cluster.names());
+    public boolean createOwned(StatefulSet planned, Applier applier) throws IncidentException {
+        // A webhook may change the claim's template, such as its class.
+        StatefulSet admitted = applier.dryRun(planned);
+        if (!applier.isNetworkAlive()) {
+            return false;
+        }
+        PersistentVolumeClaim claim = MasternodeStatefulSet.claimOf(admitted, cluster.names());
         claim.getMetadata().setOwnerReferences(List.of(Ownership.ofClaim(network)));
         try {
             return applier.createOnce(claim).hasOwnerReferenceFor(network);
