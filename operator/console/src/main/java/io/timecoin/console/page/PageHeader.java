@@ -7,35 +7,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.operator.platform.health.ConditionTitles;
 import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.operator.rollout.status.ConditionReason;
-import io.timecoin.operator.rollout.status.ConditionType;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Builds the fields that all live pages share: the network's name, health banner, spec and status. */
 final class PageHeader {
     /** Headings of unhealthy conditions, whose type alone would read as the opposite. Others show their reason. */
-    private static final Map<ConditionType, String> TITLES =
-            Map.ofEntries(
-                    Map.entry(ConditionType.READY, "Not ready"),
-                    Map.entry(ConditionType.BLOCKS_ADVANCING, "No new blocks"),
-                    Map.entry(ConditionType.PAYMENTS_FINAL, "No final payments"),
-                    Map.entry(ConditionType.HANDSHAKES_HEALTHY, "Connection problems"),
-                    Map.entry(ConditionType.VERSIONS_MATCH, "Versions not confirmed equal"),
-                    Map.entry(ConditionType.ROLLOUT_COMPLETE, "Rollout incomplete"),
-                    Map.entry(ConditionType.SCALED, "Scaling incomplete"),
-                    Map.entry(ConditionType.SEATED, "No seat"),
-                    Map.entry(ConditionType.FAULT_TOLERANT, "No fault tolerance"),
-                    Map.entry(ConditionType.DEGRADED, "Degraded"),
-                    Map.entry(ConditionType.REWARDS_SPENDABLE, "Rewards are lost"),
-                    Map.entry(ConditionType.MONITORED, "Not monitored"),
-                    Map.entry(ConditionType.DISK_SPACE_AVAILABLE, "Low disk space"),
-                    Map.entry(ConditionType.BACKED_UP, "No current backup"),
-                    Map.entry(ConditionType.MASTERNODES_SPREAD, "Single point of failure"));
-
     private PageHeader() {}
 
     static ObjectNode of(NetworkSnapshot snapshot) {
@@ -95,20 +74,11 @@ final class PageHeader {
         for (Condition condition : conditions) {
             list.addObject()
                     .put("type", condition.getType())
-                    .put("title", title(condition))
+                    .put("title", ConditionTitles.of(condition))
                     .put("status", condition.getStatus())
                     .put("reason", condition.getReason())
                     .put("message", condition.getMessage())
                     .put("since", condition.getLastTransitionTime());
         }
-    }
-
-    private static String title(Condition condition) {
-        if (ConditionReason.CATCHING_UP.matches(condition)) {
-            return "Catching up";
-        }
-        return ConditionType.of(condition)
-                .map(TITLES::get)
-                .orElse(Objects.requireNonNullElse(condition.getReason(), condition.getType()));
     }
 }
