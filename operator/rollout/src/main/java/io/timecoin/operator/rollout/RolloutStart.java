@@ -22,6 +22,7 @@ import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.text.MessageText;
 import io.timecoin.operator.rollout.text.RolloutText;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -52,7 +53,16 @@ final class RolloutStart {
                 .filter(last ->
                         context.isRevert() || RolloutPhase.restartPreflight(last).isPresent())
                 .filter(last -> last.revision().equals(context.input().desired().id()))
-                .filter(last -> last.failedMasternodes().contains(masternode.name()))
+                .filter(last ->
+                        last.failedMasternodes().contains(masternode.name())
+                                || isUnproven(last, masternode))
+                .isPresent();
+    }
+
+    /** A failure names only the masternodes that failed first, and the others of their wave may be broken too. */
+    private static boolean isUnproven(RolloutStatus last, Masternode masternode) {
+        return Optional.ofNullable(last.proof())
+                .filter(proof -> proof.unproven().contains(masternode.name()))
                 .isPresent();
     }
 

@@ -21,7 +21,7 @@ public final class QuorumBudget {
     /** An upper bound for a restart, even on a slow host. No voter is stopped when a block is due sooner. */
     private static final Duration RESTART_TIME = Duration.ofSeconds(30);
 
-    /** At this block interval or less, a node's drain alone outlasts a slot, so no moment is better than another. */
+    /** At this block interval or less, a restart outlasts a slot, so no moment is better than another. */
     private static final Duration LONGEST_INTERVAL_WITHOUT_HOLD = Duration.ofSeconds(2);
 
     private QuorumBudget() {}

@@ -167,7 +167,7 @@ class LostMasternodesTest {
     }
 
     @Test
-    void aSecondRestartDoesNotExcuseTheVoterThatTheFirstBroke() {
+    void noFurtherRestartExcusesAVoterThatAnEarlierOneBroke() {
         Scenario scenario =
                 Scenario.running(
                         Networks.edit(
@@ -186,6 +186,12 @@ class LostMasternodesTest {
         scenario.run(Duration.ofMinutes(4));
 
         assertThat(scenario.eventMessages(EventReason.ROLLOUT_FAILED)).hasSize(2);
+
+        scenario.network.names().forEach(scenario.network::wantRestart);
+        scenario.tick();
+        scenario.runUntilWave(1);
+        assertThat(scenario.rollout().upgrading()).contains("free-0", "bronze-0");
+        assertThat(scenario.rollout().excused()).isEmpty();
         assertThat(scenario.operator.violations()).isEmpty();
     }
 
