@@ -62,8 +62,8 @@ public final class HostilePayer {
     /** The part of a block that a large payment takes, where blocks are small. */
     private static final int PAYMENTS_PER_BLOCK = 3;
 
-    /** Enough for two blocks of the largest payments, and of 20 kB at the shortest interval. */
-    private static final int MAX_FLOOD = 27;
+    /** Enough for two blocks of the largest payments, and of 30 kB at the shortest interval. */
+    private static final int MAX_FLOOD = 18;
 
     private final Simulation simulation;
     private final VirtualNetwork network;
@@ -101,6 +101,13 @@ public final class HostilePayer {
         this.smallCoins = new ArrayDeque<>(wallet.genesisCoins(SMALL_COIN));
         this.blockBytes = new BlockBudget(network.blockInterval(), Capacity.DEFAULT).bytes();
         this.largeBytes = Math.min(maxBytes, blockBytes / PAYMENTS_PER_BLOCK);
+        // Whoever pays for two blocks may keep others out (security.md, What stopping payments
+        // costs).
+        if (Fees.least(COIN) >= Fees.forSize(largeBytes - FRAME_BYTES)) {
+            throw new IllegalArgumentException(
+                    "the least fee pays for %d bytes, so a flood would not be cheap: raise maxBytes"
+                            .formatted(largeBytes));
+        }
     }
 
     /** Returns the genesis allocations of the payer and its victim. */

@@ -73,7 +73,7 @@ final class GeneratedScenario {
 
     /** Sizes of a hostile payer's payments. The largest make a run ten times as long, so only the smallest networks get them. */
     private static final List<Integer> HOSTILE_BYTES =
-            List.of(20_000, 20_000, 20_000, TransactionRules.MAX_BYTES);
+            List.of(30_000, 30_000, 30_000, TransactionRules.MAX_BYTES);
 
     /** Attempts in one action. Most fail while there are other faults. */
     private static final int LONE_CERTIFICATES = 4;
