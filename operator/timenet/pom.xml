@@ -13,7 +13,7 @@
 
   <artifactId>timenet</artifactId>
   <name>TIME Coin: timenet</name>
-  <description>The timenet command, the local platform, the image builder and the testnet container.</description>
+  <description>The timenet command.</description>
 
   <properties>
     <library.skip>true</library.skip>
@@ -23,54 +23,39 @@
   <dependencies>
     <dependency>
       <groupId>io.timecoin</groupId>
-      <artifactId>time-platform</artifactId>
+      <artifactId>timenet-shared</artifactId>
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
-      <artifactId>time-console</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.cloud.tools</groupId>
-      <artifactId>jib-core</artifactId>
+      <artifactId>timenet-local</artifactId>
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
-      <artifactId>time-cli-support</artifactId>
+      <artifactId>timenet-testnet</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet-images</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet-cluster</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client</artifactId>
-      <exclusions>
-        <!-- Its Netty version differs from the node's. -->
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet-check</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet-shared</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet-local</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>

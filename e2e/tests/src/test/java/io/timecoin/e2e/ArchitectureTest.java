@@ -42,6 +42,12 @@ class ArchitectureTest {
     private static final String CONSOLE = "operator/console";
     private static final String CLI_SUPPORT = "node-image/cli-support";
     private static final String TIME_CLI = "node-image/time-cli";
+    private static final String SHARED = "operator/timenet-shared";
+    private static final String LOCAL = "operator/timenet-local";
+    private static final String TESTNET = "operator/timenet-testnet";
+    private static final String IMAGES = "operator/timenet-images";
+    private static final String CLUSTER = "operator/timenet-cluster";
+    private static final String CHECK = "operator/timenet-check";
     private static final String TIMENET = "operator/timenet";
     private static final String SIMULATOR = "e2e/simulator";
     private static final String BENCH = "e2e/bench";
@@ -64,35 +70,33 @@ class ArchitectureTest {
                     entry(CLI_SUPPORT, Set.of(PROTOCOL, API, WALLET)),
                     entry(TIME_CLI, Set.of(PROTOCOL, API, WALLET, CLI_SUPPORT)),
                     entry(
-                            TIMENET,
-                            Set.of(
-                                    CRDS,
-                                    PROTOCOL,
-                                    API,
-                                    WALLET,
-                                    CLI_SUPPORT,
-                                    ROLLOUT,
-                                    PLATFORM,
-                                    CONSOLE)),
+                            SHARED,
+                            Set.of(CRDS, PROTOCOL, API, WALLET, CLI_SUPPORT, ROLLOUT, PLATFORM)),
+                    entry(LOCAL, sharedAnd(CONSOLE)),
+                    entry(TESTNET, sharedAnd(CONSOLE, LOCAL)),
+                    entry(IMAGES, sharedAnd(TESTNET)),
+                    entry(CLUSTER, sharedAnd(CONSOLE, IMAGES)),
+                    entry(CHECK, sharedAnd(LOCAL, IMAGES, CLUSTER)),
+                    entry(TIMENET, sharedAnd(CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, CHECK)),
                     entry(SIMULATOR, Set.of(CRDS, PROTOCOL, CORE, API, ROLLOUT)),
                     entry(
                             BENCH,
-                            Set.of(
-                                    CRDS,
-                                    PROTOCOL,
-                                    CORE,
-                                    API,
-                                    NODE,
-                                    WALLET,
-                                    CLI_SUPPORT,
-                                    ROLLOUT,
-                                    PLATFORM,
-                                    CONSOLE,
-                                    TIMENET,
+                            sharedAnd(
+                                    CORE, NODE, CONSOLE, LOCAL, TESTNET, IMAGES, CLUSTER, TIMENET,
                                     SIMULATOR)),
                     entry(
                             "operator/release",
-                            Set.of(CRDS, API, NODE, CLI_SUPPORT, TIME_CLI, TIMENET, BENCH)));
+                            Set.of(
+                                    CRDS,
+                                    API,
+                                    NODE,
+                                    CLI_SUPPORT,
+                                    TIME_CLI,
+                                    SHARED,
+                                    TESTNET,
+                                    IMAGES,
+                                    TIMENET,
+                                    BENCH)));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
@@ -223,6 +227,22 @@ class ArchitectureTest {
                 .should()
                 .accessTargetWhere(isConstructorOf(PeerEffect.Close.class))
                 .check(CLASSES);
+    }
+
+    /** The module that the parts of timenet share, the layers below it, and these. */
+    private static Set<String> sharedAnd(String... others) {
+        return Stream.concat(
+                        Stream.of(
+                                SHARED,
+                                CRDS,
+                                PROTOCOL,
+                                API,
+                                WALLET,
+                                CLI_SUPPORT,
+                                ROLLOUT,
+                                PLATFORM),
+                        Stream.of(others))
+                .collect(Collectors.toSet());
     }
 
     private static DescribedPredicate<JavaAccess<?>> isConstructorOf(Class<?> type) {

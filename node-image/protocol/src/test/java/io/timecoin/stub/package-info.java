@@ -1,4 +1,4 @@
-/** Stubs of a node's RPC port, for the tests of its clients. */
+/** Stub servers and their certificates, for the tests of clients. */
 @NullMarked
 package io.timecoin.stub;
 

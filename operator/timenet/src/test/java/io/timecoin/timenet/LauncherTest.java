@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the launcher in a minimal checkout, with stubs for Maven and the JDK. */
 class LauncherTest {
@@ -149,6 +150,19 @@ class LauncherTest {
         launch("jdk 25", "ls");
 
         assertThat(afterTest).noneMatch(call -> call.startsWith("mvn"));
+        assertThat(takeCalls()).anyMatch(call -> call.startsWith("mvn"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shared", "local", "testnet", "images", "cluster", "check"})
+    void aChangedSourceInAnyModuleOfTimenetIsBuiltAgain(String part) throws Exception {
+        Path sources = checkout.resolve("operator/timenet-" + part + "/src/main");
+        Files.createDirectories(sources);
+        launch("jdk 25", "ls");
+        takeCalls();
+        touchLater(sources.resolve("A.java"));
+        launch("jdk 25", "ls");
+
         assertThat(takeCalls()).anyMatch(call -> call.startsWith("mvn"));
     }
 

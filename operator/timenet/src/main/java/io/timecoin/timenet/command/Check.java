@@ -9,10 +9,10 @@ import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.timenet.check.CheckReport;
 import io.timecoin.timenet.check.CheckRun;
 import io.timecoin.timenet.check.JUnitReport;
-import io.timecoin.timenet.check.bed.ClusterBed;
-import io.timecoin.timenet.check.bed.ImageRequest;
-import io.timecoin.timenet.check.bed.LocalBed;
-import io.timecoin.timenet.check.bed.TestBed;
+import io.timecoin.timenet.check.environment.CheckEnvironment;
+import io.timecoin.timenet.check.environment.ClusterEnvironment;
+import io.timecoin.timenet.check.environment.ImageRequest;
+import io.timecoin.timenet.check.environment.LocalEnvironment;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.kubernetes.KubernetesPlatform;
 import io.timecoin.timenet.platform.NetworkClient;
@@ -138,12 +138,13 @@ final class Check implements Callable<Integer> {
                         "the check stops; the command ends once it has deleted any network that it created");
         CheckRun.Plan plan = plan();
         try (Platform platform = on.open(context)) {
-            TestBed bed =
+            CheckEnvironment environment =
                     platform instanceof KubernetesPlatform cluster
-                            ? new ClusterBed(context, cluster, plan.network())
-                            : new LocalBed(context, plan.network(), portBase);
+                            ? new ClusterEnvironment(context, cluster, plan.network())
+                            : new LocalEnvironment(context, plan.network(), portBase);
             return runToItsEnd(
-                    new CheckRun(context, plan, bed, network -> writeReport(platform, network)));
+                    new CheckRun(
+                            context, plan, environment, network -> writeReport(platform, network)));
         }
     }
 

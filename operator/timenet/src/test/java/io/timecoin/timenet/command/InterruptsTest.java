@@ -8,7 +8,7 @@ import io.timecoin.cli.WordWrap;
 import io.timecoin.timenet.Timenet;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
-import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.platform.TestNetworks;
 import io.timecoin.timenet.state.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

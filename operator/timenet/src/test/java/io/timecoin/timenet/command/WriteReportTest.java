@@ -14,10 +14,11 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.timenet.Timenet;
-import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.local.TestFolders;
 import io.timecoin.timenet.local.process.RevisionTemplate;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.local.state.NodeProvisioner;
+import io.timecoin.timenet.platform.TestNetworks;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
@@ -60,7 +61,7 @@ class WriteReportTest {
         TimeNetwork wanted = withVariable("PLANTED-in-spec");
         new NodeProvisioner(network, new PortBlock(PortBlock.FIRST_BASE)).prepare(wanted);
         new DesiredState(context, network).store(wanted);
-        TestNetworks.leaveAsRolledOut(network, wanted);
+        TestFolders.leaveAsRolledOut(network, wanted);
     }
 
     private static TimeNetwork withVariable(String value) {

@@ -18,7 +18,7 @@ import io.timecoin.cli.PseudoTerminal;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.timenet.SelfSigned;
+import io.timecoin.stub.SelfSigned;
 import io.timecoin.timenet.Timenet;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -19,7 +19,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.Kstatus;
-import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.platform.TestNetworks;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

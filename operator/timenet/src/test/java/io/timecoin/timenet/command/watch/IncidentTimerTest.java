@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.timenet.local.TestNetworks;
+import io.timecoin.timenet.platform.TestNetworks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

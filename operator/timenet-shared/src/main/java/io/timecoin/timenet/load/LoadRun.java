@@ -1,0 +1,288 @@
+package io.timecoin.timenet.load;
+
+import io.timecoin.api.Calls;
+import io.timecoin.api.NodeAccess;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.cli.Plural;
+import io.timecoin.cli.Terminal;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.ledger.Ledger;
+import io.timecoin.wallet.OwnedKey;
+import io.timecoin.wallet.WalletException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a load test: submits payments at a steady rate, round-robin to all nodes, and spends each output again once it
+ * is final. Like a wallet, it resends the identical transaction if finality is overdue.
+ */
+public final class LoadRun implements AutoCloseable {
+    private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The wait for a response before resending; resending earlier would only add to a busy node's load. */
+    private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** A double spend with no final half after this long is frozen: the masternodes' approvals are split. */
+    private static final long FROZEN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    /** Each coin's initial value in units of 10^-8 TIME; the fees of a hundred spends leave most of it. */
+    private static final long COIN = 1_000_000_000;
+
+    /** The longest wait for a spendable coin after a payment is due; the payment is then skipped. */
+    private static final long COIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final LoadPlan plan;
+    private final List<Supplier<NodeAccess>> nodes;
+    private final Funds funds;
+    private final Terminal terminal;
+    private final List<NodeLink> links = new ArrayList<>();
+    private final Ledger ledger;
+    private final SentSpends spends;
+    private final SpendCounts counts = new SpendCounts();
+    private final LinkedBlockingQueue<LoadCoin> ready = new LinkedBlockingQueue<>();
+    private List<OwnedKey> owners = List.of();
+    private Hash chainId = Hash.ZERO;
+    private NetworkType network = NetworkType.TESTNET;
+    private Duration blockInterval = Duration.ZERO;
+    private volatile boolean stopRequested;
+
+    /** Creates a load test that spends {@code funds} through its nodes. */
+    public LoadRun(LoadPlan plan, Funds funds, Terminal terminal) {
+        this.plan = plan;
+        this.nodes = List.copyOf(funds.access());
+        this.funds = funds;
+        this.terminal = terminal;
+        // The ledger must forget no coin of the run: blocks are read only after the last payment.
+        this.ledger = new Ledger(plan.spends());
+        this.spends =
+                new SentSpends(ledger, nodes.stream().map(node -> node.get().toString()).toList());
+        for (int i = 0; i < nodes.size(); i++) {
+            int index = i;
+            links.add(new NodeLink(nodes.get(i), txid -> onFinalized(txid, index)));
+        }
+    }
+
+    /** Runs the plan, and returns when all payments are in blocks or the grace period ends. */
+    public LoadReport run() throws RpcException, WalletException, InterruptedException {
+        try (RpcClient first = new RpcClient(nodes.getFirst().get())) {
+            LoadAudit audit =
+                    new LoadAudit(nodes, ledger, first.call(Calls.blockCount()), terminal);
+            prepare(first);
+            for (NodeLink link : links) {
+                link.open();
+            }
+            terminal.printErr(
+                    "paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
+            long start = System.nanoTime();
+            submitAll(start);
+            SentSpends.Totals totals = awaitAll(audit);
+            return audit.conclude(
+                    totals,
+                    counts,
+                    start,
+                    links.stream().mapToInt(NodeLink::lostConnections).sum());
+        }
+    }
+
+    /** Ends the payments early, from any thread. {@link #run} still waits for those that were sent, and reports. */
+    public void stopPaying() {
+        stopRequested = true;
+    }
+
+    private void prepare(RpcClient first)
+            throws RpcException, WalletException, InterruptedException {
+        GenesisFunds treasury = GenesisFunds.of(funds.key(), first);
+        chainId = treasury.genesis().hash();
+        network = treasury.genesis().type();
+        blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
+        int coins = plan.coins(blockInterval);
+        int keys = plan.owners(blockInterval);
+        terminal.printErr(
+                "creating %s for %s".formatted(Plural.of(coins, "coin"), Plural.of(keys, "owner")));
+        // The funding lock is held only until the test has its own coins.
+        try (Funds.Hold _ = funds.lock()) {
+            ready.addAll(new CoinSupply(treasury, COIN).create(coins, keys));
+        }
+        owners = ready.stream().map(LoadCoin::owner).distinct().toList();
+    }
+
+    private void submitAll(long start) throws InterruptedException {
+        long nextLook = start + POLL_NANOS;
+        for (int i = 0; i < plan.spends(); i++) {
+            if (stopRequested) {
+                terminal.printErr(
+                        "stopped early, after %d of %d payments".formatted(i, plan.spends()));
+                return;
+            }
+            long due = start + (long) ((double) i / plan.rate() * (double) NANOS_PER_SECOND);
+            for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+                LockSupport.parkNanos(left);
+            }
+            if (System.nanoTime() - nextLook > 0) {
+                nextLook = System.nanoTime() + POLL_NANOS;
+                resendOverdue();
+            }
+            LoadCoin coin = ready.poll(due + COIN_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (coin != null) {
+                submit(coin, i);
+            } else {
+                counts.refused("NO_COIN_READY");
+            }
+        }
+    }
+
+    private void submit(LoadCoin coin, int number) {
+        boolean contested = nodes.size() > 1 && isDoubleSpend(number);
+        int node = connectedFrom(number);
+        SentSpend sent = spend(coin, number, node);
+        if (!contested) {
+            spends.start(sent);
+            send(sent, links.get(node));
+            return;
+        }
+        counts.pairSent();
+        int other = (node + 1) % nodes.size();
+        SentSpend conflict = spend(coin, number + 1, other);
+        spends.start(sent.withConflict(conflict.txid()));
+        spends.start(conflict.withConflict(sent.txid()));
+        send(sent, links.get(node));
+        send(conflict, links.get(other));
+    }
+
+    /** Returns the first connected node from this turn on, so that a restarting node does not stall the test. */
+    private int connectedFrom(int turn) {
+        return IntStream.range(turn, turn + links.size())
+                .map(next -> next % links.size())
+                .filter(node -> links.get(node).isConnected())
+                .findFirst()
+                .orElse(turn % links.size());
+    }
+
+    /** Whether this payment is a double spend; these are spread evenly over the run. */
+    private boolean isDoubleSpend(int number) {
+        long before = (long) number * plan.doubleSpends() / 1_000;
+        long after = (number + 1L) * plan.doubleSpends() / 1_000;
+        return after > before;
+    }
+
+    private SentSpend spend(LoadCoin coin, int number, int node) {
+        OwnedKey receiver = owners.get((number + 1) % owners.size());
+        Transaction transaction = coin.payTo(receiver.address(network), chainId);
+        Hash txid = transaction.txid();
+        LoadCoin made =
+                new LoadCoin(
+                        new OutPoint(txid, 0), transaction.outputs().getFirst().value(), receiver);
+        long now = System.nanoTime();
+        return new SentSpend(txid, transaction, made, now, node, Optional.empty(), now);
+    }
+
+    private void send(SentSpend sent, NodeLink link) {
+        if (!sent.isResent()) {
+            counts.submitted();
+        }
+        Optional<CompletableFuture<Hash>> answer = link.send(sent);
+        if (answer.isPresent()) {
+            spends.restartTimer(sent.txid(), System.nanoTime() + RESPONSE_TIMEOUT_NANOS);
+            var _ = answer.get().whenComplete((_, failure) -> onResponse(sent, link, failure));
+        }
+    }
+
+    private void onResponse(SentSpend sent, NodeLink link, @Nullable Throwable failure) {
+        spends.restartTimer(sent.txid(), System.nanoTime());
+        if (failure == null) {
+            spends.accept(sent.txid());
+            return;
+        }
+        Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
+        if (!(cause instanceof RpcException refusal)) {
+            throw new IllegalStateException("a call failed in an unknown way", failure);
+        }
+        counts.refused(refusal.reason());
+        switch (refusal.reason()) {
+            case RpcException.UNREACHABLE -> {
+                if (link.markDisconnected()) {
+                    terminal.printErr(String.valueOf(refusal.getMessage()));
+                }
+            }
+            case "INVALID", "CONFLICT" -> spends.discard(sent.txid());
+            default -> {}
+        }
+    }
+
+    private void onFinalized(Hash txid, int node) {
+        long now = System.nanoTime();
+        spends.markFinal(txid, node)
+                .ifPresent(sent -> {
+                    counts.finalAfter(now - sent.sentNanos(), now);
+                    ready.add(sent.output());
+                });
+    }
+
+    /** Reconnects lost connections, and resends overdue payments to another node. */
+    private void resendOverdue() throws InterruptedException {
+        for (NodeLink link : links) {
+            try {
+                link.open();
+            } catch (RpcException e) {
+                // The node is unreachable: use the others, and retry at the next poll.
+                link.markDisconnected();
+            }
+        }
+        long now = System.nanoTime();
+        int turn = 0;
+        for (SentSpend sent : spends.overdue(now - RESEND_NANOS, now)) {
+            if (spends.isFinalElsewhere(sent.txid())) {
+                onFinalized(sent.txid(), sent.node());
+            } else {
+                NodeLink link = links.get(connectedFrom(sent.node() + ++turn));
+                send(sent, link);
+                link.pollFinality(sent.txid());
+            }
+        }
+    }
+
+    private List<SentSpend> missing() {
+        return spends.missing(System.nanoTime() - FROZEN_NANOS);
+    }
+
+    /** Waits up to the grace period for every payment to be final and in a block. */
+    private SentSpends.Totals awaitAll(LoadAudit audit) throws InterruptedException {
+        long end = System.nanoTime() + plan.grace().plus(blockInterval).toNanos();
+        SentSpends.Totals totals;
+        boolean isWaiting;
+        do {
+            Thread.sleep(TimeUnit.NANOSECONDS.toMillis(POLL_NANOS));
+            resendOverdue();
+            isWaiting = !audit.readNewBlocks() || !missing().isEmpty();
+            // Counted last, so that a payment that has just become final is awaited in a block.
+            totals = spends.totals();
+        } while ((isWaiting || totals.lost() > 0) && System.nanoTime() - end < 0);
+        for (SentSpend sent : missing()) {
+            terminal.printErr(
+                    "not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
+        }
+        return totals;
+    }
+
+    @Override
+    public void close() {
+        links.forEach(NodeLink::close);
+    }
+}

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.timecoin</groupId>
+    <artifactId>time-parent</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>timenet-testnet</artifactId>
+  <name>TIME Coin: testnet container</name>
+  <description>The program in the time-testnet container, and Compose projects.</description>
+
+  <properties>
+    <library.skip>true</library.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet-local</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-cli-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

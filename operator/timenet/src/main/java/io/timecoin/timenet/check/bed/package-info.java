@@ -1,5 +1,0 @@
-/** Brings existing images to a platform, and creates the network of a check there. */
-@NullMarked
-package io.timecoin.timenet.check.bed;
-
-import org.jspecify.annotations.NullMarked;
