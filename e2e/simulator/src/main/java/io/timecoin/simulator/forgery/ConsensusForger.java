@@ -1,10 +1,11 @@
 package io.timecoin.simulator.forgery;
 
+import static io.timecoin.simulator.network.Violation.parsed;
+
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.SignedBytes;
-import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
@@ -29,7 +30,6 @@ import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
 import io.timecoin.node.wire.Message;
-import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -337,12 +337,5 @@ final class ConsensusForger {
                                 signer ->
                                         new CommitSignature(
                                                 signer.publicKey(), signer.sign(precommit)))));
-    }
-
-    private static <T> T parsed(Verification<T> reading) {
-        return switch (reading) {
-            case Verification.Ok<T>(T value) -> value;
-            case Verification.Refused<T>(_, String sentence) -> throw new Violation(sentence);
-        };
     }
 }

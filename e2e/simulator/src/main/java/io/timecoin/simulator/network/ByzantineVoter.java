@@ -1,8 +1,9 @@
 package io.timecoin.simulator.network;
 
+import static io.timecoin.simulator.network.Violation.parsed;
+
 import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.SignedBytes;
-import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
@@ -224,12 +225,5 @@ public final class ByzantineVoter {
     /** Returns a block with the same hash and a different body. */
     private static Block otherBody(Block block) {
         return new Block(block.header(), List.of(), block.masternodeRewards());
-    }
-
-    private static <T> T parsed(Verification<T> reading) {
-        return switch (reading) {
-            case Verification.Ok<T>(T value) -> value;
-            case Verification.Refused<T>(_, String sentence) -> throw new Violation(sentence);
-        };
     }
 }

@@ -6,7 +6,6 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
-import io.timecoin.timenet.command.option.NetworkArgument;
 import io.timecoin.timenet.command.watch.Outcome;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.kubernetes.ClusterFailures;
@@ -14,7 +13,6 @@ import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code timenet wait}, which follows a change that another client made. */
@@ -34,7 +32,7 @@ import picocli.CommandLine.Option;
             CheckedOutput.EXIT_CODE_HELP,
             Wait.HELD + ":held, such as for a promotion, a maintenance window or hibernation",
         })
-public final class Wait extends RolloutCommand {
+public final class Wait extends NamedRolloutCommand {
     /** The first code without a meaning in other commands. Those that make a change exit with 0 at a hold. */
     static final int HELD = 7;
 
@@ -44,8 +42,6 @@ public final class Wait extends RolloutCommand {
             description = "Exit with 5 if the spec names another image, instead of following it.")
     private Optional<String> image = Optional.empty();
 
-    @Mixin private final NetworkArgument named = new NetworkArgument();
-
     public Wait(CliContext context) {
         super(context);
     }
@@ -53,7 +49,6 @@ public final class Wait extends RolloutCommand {
     /** An error of the API server says nothing about the rollout, which a pipeline would revert on exit code 1. */
     @Override
     protected int run(Platform platform) throws IOException, InterruptedException {
-        network.takeArgument(named.name());
         try {
             return super.run(platform);
         } catch (KubernetesClientException e) {
