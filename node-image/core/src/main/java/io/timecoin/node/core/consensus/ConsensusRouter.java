@@ -155,8 +155,8 @@ public final class ConsensusRouter {
     }
 
     /**
-     * Returns why the certificate of a backfilled block is invalid. The hash chain proves the block, but this node will
-     * serve the certificate to others. Its voters are unknown, so it must be valid for one of the retained voter sets.
+     * Returns why the certificate of a backfilled block is invalid, for a store that has lost changes of the membership. Its voters are unknown,
+     * so it must be valid for one of the retained voter sets, and passes if those do not reach back far enough.
      */
     public Optional<String> faultOfBackfilled(CommitCertificate certificate) {
         Membership membership = chain.membership();
@@ -170,17 +170,20 @@ public final class ConsensusRouter {
         return faultOf(certificate, branch)
                 .filter(_ ->
                         membership.earlier().stream()
-                                .noneMatch(voters -> isValidFor(voters, certificate, branch)));
+                                .noneMatch(
+                                        voters -> faultFor(voters, certificate, branch).isEmpty()));
     }
 
-    private boolean isValidFor(MemberSet voters, CommitCertificate certificate, Branch branch) {
+    /** Returns why a certificate is not that of a quorum of these voters on this branch. */
+    public Optional<String> faultFor(
+            MemberSet voters, CommitCertificate certificate, Branch branch) {
         HeightContext context =
                 new HeightContext(
                         branch.votingId(chain.chainId(), certificate.height()),
                         certificate.height(),
                         Hash.ZERO,
                         voters);
-        return faultOf(new ConsensusVerifier(context, signatures).verify(certificate)).isEmpty();
+        return faultOf(new ConsensusVerifier(context, signatures).verify(certificate));
     }
 
     /** Returns why a certificate does not prove that at least one honest known voter signed it. */

@@ -75,6 +75,7 @@ public final class SyncDriver {
     private final boolean mirror;
     private final Duration requestTimeout;
     private final BlockSync sync;
+    private final BackfillCheck backfilled;
     private final SyncProgress progress = new SyncProgress();
     private Instant polledAt = Instant.MIN;
 
@@ -111,6 +112,7 @@ public final class SyncDriver {
         own = settings.local().signer().publicKey();
         mirror = settings.sync().mirror();
         requestTimeout = settings.sync().requestTimeout();
+        backfilled = new BackfillCheck(settings.genesis(), found, chain, consensus);
         sync =
                 new BlockSync(
                         settings.sync(),
@@ -497,11 +499,8 @@ public final class SyncDriver {
 
     /** Returns why a backfilled block is invalid. Its header is already known to be correct. */
     private Optional<String> faultOfBackfilled(CertifiedBlock block) {
-        CommitCertificate certificate = block.certificate();
         Optional<String> fault =
-                isOfBlock(block)
-                        ? consensus.faultOfBackfilled(certificate)
-                        : Optional.of(WRONG_BLOCK);
+                isOfBlock(block) ? backfilled.faultOf(block) : Optional.of(WRONG_BLOCK);
         return fault.or(() -> BlockRules.faultOfBody(block.block()));
     }
 
