@@ -8,11 +8,10 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
-import io.timecoin.node.finality.Finality;
 import java.time.Duration;
 import java.util.List;
 
-/** An effect that {@link Finality} returns. Effects must be performed in order. */
+/** An effect that {@code Finality} returns. Effects must be performed in order. */
 public sealed interface FinalityEffect {
     /**
      * Permanently lock every input of the transaction. The locks must be on disk before any later effect.

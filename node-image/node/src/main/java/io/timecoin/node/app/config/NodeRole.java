@@ -1,6 +1,5 @@
 package io.timecoin.node.app.config;
 
-import io.timecoin.node.app.runtime.ChainMirror;
 import java.util.Map;
 
 /** The context in which a node runs, where it affects behaviour. */
@@ -12,7 +11,7 @@ public enum NodeRole {
      * calls briefly after the Pod starts terminating.
      */
     POD,
-    /** As a {@link ChainMirror}. */
+    /** As a {@code ChainMirror}. */
     MIRROR;
 
     /** Infers the role from what every operator release sets, because older nodes would reject a new setting. */

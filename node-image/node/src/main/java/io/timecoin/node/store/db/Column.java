@@ -2,8 +2,6 @@ package io.timecoin.node.store.db;
 
 import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.codec.JournalEntry;
-import io.timecoin.node.store.table.ReportedPaymentTable;
-import io.timecoin.node.store.table.RowNumbers;
 import java.util.List;
 
 /**
@@ -35,7 +33,7 @@ public enum Column {
     LOCKS("locks"),
     /** Txid to a transaction that this node has approved and that is neither in a block nor in the journal. */
     PENDING("pending"),
-    /** {@link ReportedPaymentTable Payments} that lock reports name and that are not locked. Older versions ignore them. */
+    /** Payments that lock reports name and that are not locked. Older versions ignore them. */
     REPORTED("reported"),
     /** Txid to a finality certificate that is neither in the journal nor found through {@link #PLACES}. */
     FINALITY("finality"),
@@ -45,9 +43,9 @@ public enum Column {
     EVIDENCE("evidence"),
     /** Hash of a block to its height, big-endian. */
     HASHES("block-hashes"),
-    /** {@link RowNumbers Number} to the {@link JournalEntry entries} of one write. */
+    /** A number of {@code RowNumbers} to the {@link JournalEntry entries} of one write. */
     JOURNAL("journal"),
-    /** {@link RowNumbers Number} to a {@link CertificatePage}. */
+    /** A number of {@code RowNumbers} to a {@link CertificatePage}. */
     APPROVALS("approvals"),
     /** Txid prefix to the height, the index in the block, and the page with its certificate. */
     PLACES("places"),
