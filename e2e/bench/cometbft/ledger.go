@@ -100,7 +100,7 @@ func (l *ledger) admit(image []byte) error {
 		return err
 	}
 	if first, taken := l.admitted[p.input]; taken && first != p.id {
-		return errRival
+		return errConflict
 	}
 	if err := l.check(p); err != nil {
 		return err

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A payer floods every node of a real network with large payments, rivals and claims, while an ordinary wallet pays. */
+/** A payer floods every node of a real network with large payments, double spends and claims, while an ordinary wallet pays. */
 class FloodIT {
     private static final String SHOP = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final long COIN = 2 * TxOutput.UNITS_PER_TIME;

@@ -53,12 +53,12 @@ class HistoryTest {
     void answers() {
         shell.node().answer("listunspent", "[]");
         shell.node().answer("getblockcount", "8");
-        PendingSpend strangers = spend(OTHER, Hash.ZERO, 2, 4 * TIME, output(3, THEM));
+        PendingSpend foreign = spend(OTHER, Hash.ZERO, 2, 4 * TIME, output(3, THEM));
         shell.node().refuse("gettransaction[\"" + unsent.txid() + "\"]", StubNode.NOT_FOUND);
         shell.node()
                 .answer(
                         "getrawmempool",
-                        "[\"%s\",\"%s\"]".formatted(strangers.txid(), coming.txid()));
+                        "[\"%s\",\"%s\"]".formatted(foreign.txid(), coming.txid()));
         shell.node()
                 .answerWith(
                         "getaddresshistory",
@@ -69,7 +69,7 @@ class HistoryTest {
                                                 .formatted(out.txid(), in.txid())
                                         : "[]");
         shell.node().refuse("gettransaction[\"" + Hash.ZERO + "\"]", StubNode.NOT_FOUND);
-        known(strangers, "\"state\":\"pending\",\"timestamp\":100");
+        known(foreign, "\"state\":\"pending\",\"timestamp\":100");
         known(coming, "\"state\":\"final\",\"timestamp\":100");
         known(out, "\"state\":\"confirmed\",\"timestamp\":100,\"blocktime\":80");
         known(in, "\"state\":\"confirmed\",\"timestamp\":100,\"blocktime\":70");

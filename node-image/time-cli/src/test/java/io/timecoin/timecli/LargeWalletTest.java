@@ -185,13 +185,13 @@ class LargeWalletTest {
         String masternode =
                 ",\"masternode\":{\"public_key\":\"%064x\",\"name\":\"mine\",\"tier\":\"Bronze\",\"reward_address\":\"%s\"}"
                         .formatted(1, OTHER);
-        String rival = ",\"spender\":\"%064x\",\"since\":100".formatted(0xabc);
+        String otherSpender = ",\"spender\":\"%064x\",\"since\":100".formatted(0xabc);
         shell.node()
                 .answer(
                         "listunspent",
                         List.of(
                                         coin(REWARDS, 1_000, shell.address(), masternode),
-                                        coin(2, 20, shell.address(), rival),
+                                        coin(2, 20, shell.address(), otherSpender),
                                         coin(3, 3, shell.address(), ""))
                                 .toString());
         shell.node().answerWith("listtransfers", this::dailyRewards);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccountTest {
     private static final long TIME = MemoryNode.TIME;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Address SHOP = MemoryNode.stranger(1);
+    private static final Address SHOP = MemoryNode.outsider(1);
 
     private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
     private final List<String> notices = new ArrayList<>();
@@ -268,7 +268,7 @@ class AccountTest {
     }
 
     @Test
-    void aRivalThatAppearsAfterTheQuoteStopsTheSigning() throws Exception {
+    void aConflictingSpendThatAppearsAfterTheQuoteStopsTheSigning() throws Exception {
         Coin coin = node.mint(own, 100 * TIME);
         Account.Quote quote = account.quote(order("a", 5));
         spendElsewhere(coin);
@@ -348,7 +348,7 @@ class AccountTest {
 
     private void spendElsewhere(Coin coin) {
         Signer key = file.wallet().keys().values().iterator().next().signer();
-        List<TxOutput> outputs = List.of(Spending.output(coin.value() / 2, MemoryNode.stranger(2)));
+        List<TxOutput> outputs = List.of(Spending.output(coin.value() / 2, MemoryNode.outsider(2)));
         assertThat(
                         node.accept(
                                 Spending.sign(

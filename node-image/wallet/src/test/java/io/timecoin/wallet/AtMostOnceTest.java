@@ -140,7 +140,7 @@ class AtMostOnceTest {
             for (int i = random.nextInt(3); i >= 0; i--) {
                 intended.add(
                         new Recipient(
-                                MemoryNode.stranger(intended.size() + 1),
+                                MemoryNode.outsider(intended.size() + 1),
                                 random.nextLong(Fees.DUST, 20 * MemoryNode.TIME)));
             }
             repeatable.add(
@@ -207,7 +207,7 @@ class AtMostOnceTest {
             }
             Signer owner = Objects.requireNonNull(file.keys().get(coin.owner())).signer();
             List<TxOutput> outputs =
-                    List.of(Spending.output(coin.value() / 2, MemoryNode.stranger(0)));
+                    List.of(Spending.output(coin.value() / 2, MemoryNode.outsider(0)));
             node.accept(
                     Spending.sign(MemoryNode.CHAIN, List.of(coin), outputs, _ -> owner, node.now())
                             .transaction());

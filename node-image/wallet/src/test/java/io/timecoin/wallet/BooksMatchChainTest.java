@@ -137,7 +137,7 @@ class BooksMatchChainTest {
 
     private Order newWithdrawal() {
         int number = withdrawals.size() + 1;
-        Recipient recipient = new Recipient(MemoryNode.stranger(number), MemoryNode.TIME);
+        Recipient recipient = new Recipient(MemoryNode.outsider(number), MemoryNode.TIME);
         withdrawals.add(Order.pay(Optional.of("w-" + number), List.of(recipient)));
         repeatable.add(withdrawals.getLast());
         return withdrawals.getLast();

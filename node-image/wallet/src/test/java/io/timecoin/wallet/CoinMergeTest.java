@@ -80,7 +80,7 @@ class CoinMergeTest {
                 .extracting(output -> output.coin().owner())
                 .containsExactly(first);
         assertThatThrownBy(() ->
-                        account.merge(Optional.of(MemoryNode.stranger(1)), PATIENCE, this::send))
+                        account.merge(Optional.of(MemoryNode.outsider(1)), PATIENCE, this::send))
                 .hasMessageContaining("not an address of this wallet");
     }
 

@@ -91,7 +91,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         return Wallet.create(NETWORK, CHAIN, new Mnemonic(Bytes.fromHex("17".repeat(16))));
     }
 
-    static Address stranger(int number) {
+    static Address outsider(int number) {
         return new Address(NETWORK, Bytes.fromHex("%040x".formatted(number)));
     }
 

@@ -25,14 +25,14 @@ class PaymentPlanTest {
                                 new Coin(
                                         new OutPoint(Hash.ZERO, i),
                                         random.nextLong(Fees.DUST, largest),
-                                        MemoryNode.stranger(0)))
+                                        MemoryNode.outsider(0)))
                         .toList();
         long sum = CoinSelection.sum(coins);
         List<Recipient> recipients =
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(i ->
                                 new Recipient(
-                                        MemoryNode.stranger(i),
+                                        MemoryNode.outsider(i),
                                         Fees.DUST + random.nextLong(sum / 2)))
                         .toList();
 

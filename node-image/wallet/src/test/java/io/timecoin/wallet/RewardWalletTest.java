@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RewardWalletTest {
     private static final long TIME = MemoryNode.TIME;
     private static final int MILLION = 1_000_000;
-    private static final Address SHOP = MemoryNode.stranger(1);
+    private static final Address SHOP = MemoryNode.outsider(1);
 
     private final WalletFile file;
     private final Address own = MemoryNode.newWallet().addresses(0, 1).getFirst();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedMergeTest {
     private static final long TIME = MemoryNode.TIME;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Address CUSTOMER = MemoryNode.stranger(1);
+    private static final Address CUSTOMER = MemoryNode.outsider(1);
 
     private final MemoryNode node = new MemoryNode(RuleSet.SECOND);
     private final List<OutPoint> merged = new ArrayList<>();

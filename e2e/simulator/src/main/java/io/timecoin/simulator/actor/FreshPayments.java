@@ -44,7 +44,7 @@ public final class FreshPayments {
         return submit(coins.remove(), 0, nodes);
     }
 
-    /** The same, and submits a rival to the other nodes before any can gossip. */
+    /** The same, and submits a conflicting transaction to the other nodes before any can gossip. */
     public Transaction submitTo(List<VirtualNode> nodes, List<VirtualNode> misled) {
         submit(coins.element(), 1, misled);
         return submitTo(nodes);

@@ -32,7 +32,7 @@ public final class HostilePayer {
     public enum Move {
         /** A key without coins spends the victim's next coin, together with an output that does not exist. */
         CLAIM,
-        /** Large payments that wait for ever: for a missing output, or for a parent that has a rival. */
+        /** Large payments that wait for ever: for a missing output, or for a parent that has a conflicting spend. */
         FILL,
         /** Large valid payments at the least fee, more than two blocks of them. */
         CHEAP_FLOOD,
@@ -42,7 +42,7 @@ public final class HostilePayer {
         SPLIT_DUST,
         /** The same with a fee that pays for the size, and is never paid. */
         SPLIT_WITH_FEE,
-        /** Sends the rivals of earlier splits again, which costs nothing. */
+        /** Sends the conflicting spends of earlier splits again, which costs nothing. */
         RESEND
     }
 
@@ -71,7 +71,7 @@ public final class HostilePayer {
     private final Spender spender;
     private final Victim victim;
     private final StubWallet wallet;
-    private final StubWallet stranger;
+    private final StubWallet outsider;
     private final Deque<Utxo> coins;
     private final Deque<Utxo> smallCoins;
     private final long blockBytes;
@@ -96,7 +96,7 @@ public final class HostilePayer {
         this.spender = spender;
         this.victim = victim;
         this.wallet = new StubWallet(network, NAME);
-        this.stranger = new StubWallet(network, "stranger");
+        this.outsider = new StubWallet(network, "stranger");
         this.coins = new ArrayDeque<>(wallet.genesisCoins(COIN));
         this.smallCoins = new ArrayDeque<>(wallet.genesisCoins(SMALL_COIN));
         this.blockBytes = new BlockBudget(network.blockInterval(), Capacity.DEFAULT).bytes();
@@ -138,8 +138,8 @@ public final class HostilePayer {
     }
 
     /** Signs a large spend of one coin for each node, without submitting any. */
-    public List<Transaction> signRivals() {
-        return rivals(coins.remove(), Fees.least(COIN));
+    public List<Transaction> signConflicts() {
+        return conflicts(coins.remove(), Fees.least(COIN));
     }
 
     private void move(Move move) {
@@ -147,10 +147,10 @@ public final class HostilePayer {
             case CLAIM -> claim();
             case FILL -> fill();
             case CHEAP_FLOOD -> flood();
-            case SPLIT -> split(signRivals());
-            case SPLIT_DUST -> split(rivals(smallCoins.remove(), Fees.MINIMUM));
+            case SPLIT -> split(signConflicts());
+            case SPLIT_DUST -> split(conflicts(smallCoins.remove(), Fees.MINIMUM));
             case SPLIT_WITH_FEE ->
-                    split(rivals(coins.remove(), Fees.forSize(TransactionRules.MAX_BYTES)));
+                    split(conflicts(coins.remove(), Fees.forSize(TransactionRules.MAX_BYTES)));
             case RESEND -> splits.forEach(this::deliver);
         }
     }
@@ -162,24 +162,24 @@ public final class HostilePayer {
         List<TxInput> inputs =
                 new ArrayList<>(List.of(input(new OutPoint(parent, 1)), input(victim.nextCoin())));
         Collections.shuffle(inputs, random);
-        sendEverywhere(stranger.sign(inputs, List.of(new TxOutput(0, stranger.script()))));
+        sendEverywhere(outsider.sign(inputs, List.of(new TxOutput(0, outsider.script()))));
     }
 
     private void fill() {
-        List<Transaction> rivals =
+        List<Transaction> conflicts =
                 network.nodes().stream()
                         .map(_ -> sign(coins.element(), Fees.least(COIN), 2))
                         .toList();
         coins.remove();
-        split(rivals);
-        for (Transaction parent : rivals.subList(0, 2)) {
+        split(conflicts);
+        for (Transaction parent : conflicts.subList(0, 2)) {
             sendEverywhere(
                     sign(Utxo.createdBy(parent).getFirst(), Fees.least(COIN), largeOutputs()));
             sendEverywhere(
-                    stranger.sign(
+                    outsider.sign(
                             List.of(input(new OutPoint(parent.txid(), 2))),
                             Collections.nCopies(
-                                    largeOutputs(), new TxOutput(0, stranger.script()))));
+                                    largeOutputs(), new TxOutput(0, outsider.script()))));
         }
     }
 
@@ -196,18 +196,18 @@ public final class HostilePayer {
         }
     }
 
-    private List<Transaction> rivals(Utxo coin, long fee) {
+    private List<Transaction> conflicts(Utxo coin, long fee) {
         return network.nodes().stream().map(_ -> sign(coin, fee, largeOutputs())).toList();
     }
 
-    private void split(List<Transaction> rivals) {
-        splits.add(rivals);
-        deliver(rivals);
+    private void split(List<Transaction> conflicts) {
+        splits.add(conflicts);
+        deliver(conflicts);
     }
 
-    private void deliver(List<Transaction> rivals) {
-        for (int i = 0; i < Math.min(rivals.size(), network.nodes().size()); i++) {
-            spender.submit(rivals.get(i), List.of(network.node(i)));
+    private void deliver(List<Transaction> conflicts) {
+        for (int i = 0; i < Math.min(conflicts.size(), network.nodes().size()); i++) {
+            spender.submit(conflicts.get(i), List.of(network.node(i)));
         }
     }
 

@@ -146,12 +146,12 @@ public final class Spender {
             return List.of();
         }
         Utxo coin = coins.removeLast();
-        List<Transaction> rivals = List.of(payment(coin), payment(coin));
-        rivals.forEach(rival -> transactions.put(rival.txid(), rival));
+        List<Transaction> conflicts = List.of(payment(coin), payment(coin));
+        conflicts.forEach(conflicting -> transactions.put(conflicting.txid(), conflicting));
         for (VirtualNode node : network.up()) {
-            node.deliver(new NodeEvent.Submitted(0, rivals.get(misled.contains(node) ? 1 : 0)));
+            node.deliver(new NodeEvent.Submitted(0, conflicts.get(misled.contains(node) ? 1 : 0)));
         }
-        return rivals.stream().map(Transaction::txid).toList();
+        return conflicts.stream().map(Transaction::txid).toList();
     }
 
     private void spend(Utxo coin) {

@@ -123,7 +123,7 @@ final class ApprovalChecker implements Checker {
         for (OutPoint coin : payment.spends()) {
             if (!key.latestSpend(coin).equals(same)) {
                 checkCoin(node, txid, set, coin);
-                checkOwnRival(node, txid, set, coin);
+                checkOwnConflict(node, txid, set, coin);
             }
         }
         key.approved(payment, set);
@@ -143,7 +143,7 @@ final class ApprovalChecker implements Checker {
                 .ifPresent(spender ->
                         require(
                                 spender.equals(txid),
-                                "%s approves %s, a rival of the confirmed %s",
+                                "%s approves %s, which conflicts with the confirmed %s",
                                 node,
                                 txid,
                                 spender));
@@ -152,21 +152,21 @@ final class ApprovalChecker implements Checker {
                         !bound.payment().txid().equals(txid) && payments.isOwedTo(bound, set, head))
                 .ifPresent(bound -> {
                     throw new Violation(
-                            "%s approves %s in set %d, a rival of %s, which set %d made final"
+                            "%s approves %s in set %d, which conflicts with %s, made final by set %d"
                                     .formatted(
                                             node, txid, set, bound.payment().txid(), bound.set()));
                 });
     }
 
-    /** One spend of a coin in a set. In a later set, a rival needs a certificate, or a block in which the earlier spend has lost. */
-    private void checkOwnRival(VirtualNode node, Hash txid, long set, OutPoint coin) {
+    /** One spend of a coin in a set. In a later set, a conflicting spend needs a certificate, or a block in which the earlier spend has lost. */
+    private void checkOwnConflict(VirtualNode node, Hash txid, long set, OutPoint coin) {
         KeyHistory key = history.of(node);
         key.latestSpend(coin)
                 .filter(earlier -> !earlier.txid().equals(txid))
                 .ifPresent(earlier -> {
                     require(
                             earlier.set() < set,
-                            "%s approves %s and its rival %s in set %d",
+                            "%s approves %s and the conflicting %s in set %d",
                             node,
                             earlier.txid(),
                             txid,
@@ -176,7 +176,7 @@ final class ApprovalChecker implements Checker {
                                     || chain.decides(
                                             payments.find(earlier.txid()).orElseThrow(),
                                             key.height()),
-                            "%s approves %s in set %d and its rival %s in set %d, without a certificate",
+                            "%s approves %s in set %d and the conflicting %s in set %d, without a certificate",
                             node,
                             earlier.txid(),
                             earlier.set(),

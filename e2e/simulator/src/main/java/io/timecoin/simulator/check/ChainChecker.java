@@ -71,7 +71,7 @@ final class ChainChecker implements Checker {
         heights.remove(node);
     }
 
-    /** Stops checking a node that is about to follow a rival chain. */
+    /** Stops checking a node that is about to follow a competing chain. */
     void exclude(VirtualNode node) {
         disowned.add(node);
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what a node tells its clients about payments: final only with a certificate that counts, never for two rivals, and pending only until a block. */
+/** Checks what a node tells its clients about payments: final only with a certificate that counts, never for two conflicting spends, and pending only until a block. */
 final class NoticeChecker implements Checker {
     private final NetworkHistory history;
     private final Map<OutPoint, Hash> finalSpends = new HashMap<>();
@@ -158,7 +158,7 @@ final class NoticeChecker implements Checker {
                     finalSpendsOfLeft
                             .getOrDefault(node, finalSpends)
                             .computeIfAbsent(coin, _ -> txid);
-            require(first.equals(txid), "%s and its rival %s are both final", first, txid);
+            require(first.equals(txid), "%s and the conflicting %s are both final", first, txid);
         }
     }
 }

@@ -110,7 +110,7 @@ public final class Simulation {
         checks.getLast().excuse(node);
     }
 
-    /** Stops checking a node that leaves this chain for a rival one. */
+    /** Stops checking a node that leaves this chain for a competing one. */
     public void exclude(VirtualNode node) {
         node.exemptFromLiveness();
         checks.getLast().exclude(node);

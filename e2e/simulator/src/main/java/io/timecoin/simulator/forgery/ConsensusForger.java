@@ -43,7 +43,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Proposes valid rival blocks, also out of turn and against a lock, and forges votes and commit certificates. */
+/** Proposes valid competing blocks, also out of turn and against a lock, and forges votes and commit certificates. */
 final class ConsensusForger {
     /** The block that a peer has been given instead of the honest one. */
     private record Misled(long height, int round, Hash block) {}
@@ -66,8 +66,8 @@ final class ConsensusForger {
 
     private final Map<Hash, Block> blocks = new HashMap<>();
 
-    /** Most peers get the same rival, so that it can reach a quorum. */
-    private Optional<Block> rival = Optional.empty();
+    /** Most peers get the same competing block, so that it can reach a quorum. */
+    private Optional<Block> competing = Optional.empty();
 
     ConsensusForger(VirtualNode node, Genesis genesis, Forgeries forgeries) {
         this.node = node;
@@ -98,7 +98,7 @@ final class ConsensusForger {
         return switch (honest) {
             case CompactProposal compact
                     when isOwnAndCurrent(compact.outline()) && forgeries.oneIn(2) ->
-                    List.of(rivalOf(parsed(ConsensusWire.parse(compact.outline())), to));
+                    List.of(competingWith(parsed(ConsensusWire.parse(compact.outline())), to));
             case BlockVote vote when vote.voter().equals(node.signer().publicKey().toHex()) ->
                     votes(parsed(ConsensusWire.parse(vote)), to);
             case BlockCommit certificate when forgeries.oneIn(2) -> List.of(spoiled(certificate));
@@ -120,13 +120,14 @@ final class ConsensusForger {
                 && proposal.block().height() == node.height() + 1;
     }
 
-    /** The rival comes as a new block, or claims a prevote quorum that it lacks, which would unlock the voters. */
-    private Message rivalOf(Proposal honest, ConnectionId to) {
-        if (rival.filter(block -> block.height() == honest.height()).isEmpty()
+    /** The competing block comes as a new one, or claims a prevote quorum that it lacks, which would unlock the voters. */
+    private Message competingWith(Proposal honest, ConnectionId to) {
+        if (competing.filter(block -> block.height() == honest.height()).isEmpty()
                 || forgeries.oneIn(8)) {
-            rival = Optional.of(validBlock());
+            competing = Optional.of(validBlock());
         }
-        Block block = forgeries.oneIn(6) ? nearlyRight(rival.orElseThrow()) : rival.orElseThrow();
+        Block block =
+                forgeries.oneIn(6) ? nearlyRight(competing.orElseThrow()) : competing.orElseThrow();
         int round = honest.round();
         misled.put(to, new Misled(honest.height(), round, block.hash()));
         if (round == 0 || forgeries.oneIn(3)) {

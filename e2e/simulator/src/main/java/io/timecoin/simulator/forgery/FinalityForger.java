@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Approves rivals, forges approvals and finality certificates, and sends lock reports with a payment too few or too many. */
+/** Approves conflicting spends, forges approvals and finality certificates, and sends lock reports with a payment too few or too many. */
 final class FinalityForger {
     private final VirtualNode node;
     private final Hash chainId;

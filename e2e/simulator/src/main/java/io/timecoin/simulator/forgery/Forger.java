@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Alters some of a voter's messages, and replays old ones that it has sent or received. It holds its own key and a stranger's. */
+/** Alters some of a voter's messages, and replays old ones that it has sent or received. It holds its own key and an outsider's. */
 public final class Forger {
     /** A replay follows one in this many messages. */
     private static final int REPLAY_ODDS = 25;

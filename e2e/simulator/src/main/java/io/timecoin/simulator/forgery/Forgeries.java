@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.function.Function;
 
 /** The ways in which one signature, or one of a quorum, can be wrong. */
-record Forgeries(VirtualNode node, Signer stranger, Random random) {
+record Forgeries(VirtualNode node, Signer outsider, Random random) {
     /** Signs with one key, and names another. */
     private record Impostor(PublicKey publicKey, Signer actual) implements Signer {
         @Override
@@ -28,7 +28,7 @@ record Forgeries(VirtualNode node, Signer stranger, Random random) {
     /** Returns a valid key without a seat, or a voter's name with the wrong key. */
     Signer wrongSigner() {
         return random.nextBoolean()
-                ? stranger
+                ? outsider
                 : new Impostor(any(voters().members()).publicKey(), node.signer());
     }
 

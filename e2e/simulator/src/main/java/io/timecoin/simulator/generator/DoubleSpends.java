@@ -47,11 +47,11 @@ public final class DoubleSpends {
 
     /** Gives these nodes the second spend. A faulty voter approves both to about half of all nodes. */
     public void split(Set<VirtualNode> misled) {
-        List<Hash> rivals = spender.split(misled);
-        if (liar.isByzantine() && !rivals.isEmpty()) {
+        List<Hash> conflicts = spender.split(misled);
+        if (liar.isByzantine() && !conflicts.isEmpty()) {
             network.nodes().stream()
                     .filter(_ -> random.nextBoolean())
-                    .forEach(node -> approve(rivals, node));
+                    .forEach(node -> approve(conflicts, node));
         }
     }
 
@@ -64,7 +64,8 @@ public final class DoubleSpends {
                         .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(honest, random);
         List<VirtualNode> misled = new ArrayList<>(network.nodes());
-        // Mostly the witness has locked the rival, and so cannot lock what it learns to be final.
+        // Mostly the witness has locked the conflicting spend, and so cannot lock what it learns to
+        // be final.
         boolean isWitnessMisled = random.nextInt(3) > 0;
         if (!isWitnessMisled) {
             misled.remove(witness);

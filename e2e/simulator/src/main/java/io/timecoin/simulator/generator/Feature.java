@@ -35,7 +35,7 @@ public enum Feature {
     BOUNDARIES(35),
     /** A node that never votes, such as a shop's. */
     FULL_NODE(25),
-    /** See {@code RivalPayer}. */
+    /** See {@code ConflictingPayer}. */
     RIVALS(75),
     /** See {@code HostilePayer}. */
     HOSTILE_PAYER(20),

@@ -124,7 +124,7 @@ public final class DecidedChain {
                 .map(Spend::txid);
     }
 
-    /** Whether a block up to this height holds the payment or one of its rivals. */
+    /** Whether a block up to this height holds the payment or one that conflicts with it. */
     public boolean decides(Transaction payment, long upTo) {
         return payment.spends().stream().anyMatch(coin -> spender(coin, upTo).isPresent());
     }

@@ -59,7 +59,7 @@ public final class PaymentHistory {
     /**
      * Records an approval. A payment is binding once the faulty voters could complete its certificate, since they may show it at any time.
      *
-     * @throws Violation if a rival is binding too
+     * @throws Violation if a conflicting spend is binding too
      */
     public void approved(PublicKey voter, Transaction payment, long set) {
         voided.approvedAgain(voter, payment.txid(), set);
@@ -77,11 +77,11 @@ public final class PaymentHistory {
     private void bind(Binding bound) {
         binding.put(bound.payment().txid(), bound);
         for (OutPoint coin : bound.payment().spends()) {
-            Binding rival = bindingSpends.put(coin, bound);
-            if (rival != null) {
+            Binding conflicting = bindingSpends.put(coin, bound);
+            if (conflicting != null) {
                 throw new Violation(
-                        "%s and its rival %s are both final"
-                                .formatted(rival.payment().txid(), bound.payment().txid()));
+                        "%s and the conflicting %s are both final"
+                                .formatted(conflicting.payment().txid(), bound.payment().txid()));
             }
         }
     }

@@ -26,7 +26,7 @@ public final class LinkConditions {
     private Duration slowest = MAX_LATENCY;
     private OptionalLong uplink = OptionalLong.empty();
     private List<Set<Endpoint>> islands = List.of();
-    private Set<Endpoint> strangers = Set.of();
+    private Set<Endpoint> disconnected = Set.of();
     private Optional<Loss> loss = Optional.empty();
 
     LinkConditions(Random random) {
@@ -65,7 +65,7 @@ public final class LinkConditions {
 
     /** Blocks the links among these nodes; all other nodes still reach them. */
     public void disconnectPairwise(Set<? extends Endpoint> nodes) {
-        strangers = Set.copyOf(nodes);
+        disconnected = Set.copyOf(nodes);
     }
 
     /** Drops these messages while their connections stay open. */
@@ -88,14 +88,14 @@ public final class LinkConditions {
     boolean isHealthy() {
         return islands.isEmpty()
                 && loss.isEmpty()
-                && strangers.isEmpty()
+                && disconnected.isEmpty()
                 && slowest.compareTo(MAX_HEALTHY_LATENCY) <= 0;
     }
 
     public boolean arePartitioned(Endpoint one, Endpoint other) {
-        boolean areStrangers =
-                !one.equals(other) && strangers.contains(one) && strangers.contains(other);
-        return areStrangers
+        boolean areDisconnected =
+                !one.equals(other) && disconnected.contains(one) && disconnected.contains(other);
+        return areDisconnected
                 || (!islands.isEmpty()
                         && islands.stream()
                                 .anyMatch(

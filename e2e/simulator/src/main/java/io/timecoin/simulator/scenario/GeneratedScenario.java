@@ -6,10 +6,10 @@ import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.simulator.actor.Churn;
+import io.timecoin.simulator.actor.ConflictingPayer;
 import io.timecoin.simulator.actor.FreshPayments;
 import io.timecoin.simulator.actor.HonestOwner;
 import io.timecoin.simulator.actor.HostilePayer;
-import io.timecoin.simulator.actor.RivalPayer;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.Treasury;
@@ -114,7 +114,7 @@ final class GeneratedScenario {
     private final GeneratedSetup setup;
     private final Spender spender;
     private final Treasury treasury;
-    private final RivalPayer payer;
+    private final ConflictingPayer payer;
     private final HostilePayer hostile;
     private final FreshPayments fresh;
     private final DoubleSpends doubleSpends;
@@ -149,7 +149,7 @@ final class GeneratedScenario {
         this.spender =
                 new Spender(network, random, has(Feature.DOUBLE_SPENDS) && random.nextBoolean());
         this.treasury = new Treasury(network);
-        this.payer = new RivalPayer(simulation, network, random, spender);
+        this.payer = new ConflictingPayer(simulation, network, random, spender);
         this.hostile =
                 new HostilePayer(
                         simulation,
@@ -197,7 +197,7 @@ final class GeneratedScenario {
                 Spender.allocations(
                         has(Feature.OVERLOAD) ? EXTRA_COINS.getLast() : any(EXTRA_COINS)));
         coins.addAll(Treasury.allocations());
-        coins.addAll(RivalPayer.allocations());
+        coins.addAll(ConflictingPayer.allocations());
         coins.addAll(FreshPayments.allocations());
         if (has(Feature.HOSTILE_PAYER)) {
             coins.addAll(HostilePayer.allocations());
@@ -357,7 +357,7 @@ final class GeneratedScenario {
             case LONE_CERTIFICATES -> certifyAtSingleNodes();
             case BOUNDARIES -> boundaries.strike(node);
             case FORMER_KEYS -> showFormerKeys();
-            case RIVALS -> payer.sendLateRivals();
+            case RIVALS -> payer.sendLateConflicts();
             case HOSTILE_PAYER -> hostile.move();
             case GRACEFUL_STOPS -> owners.stopGracefully(node);
             case REPAIRS -> owners.repair(faults.aloneOrWithOthers(node));
@@ -399,7 +399,7 @@ final class GeneratedScenario {
         } else {
             time.passQuietStretch();
         }
-        payer.sendLateRivals();
+        payer.sendLateConflicts();
         if (has(Feature.RIVALS)) {
             payer.start();
         }

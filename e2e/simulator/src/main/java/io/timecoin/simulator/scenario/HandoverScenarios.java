@@ -80,7 +80,7 @@ final class HandoverScenarios {
     }
 
     /**
-     * A voter has locked the rival of a final payment, and misses the lock reports. It is then restored from the backup of a voter
+     * A voter has locked a spend that conflicts with a final payment, and misses the lock reports. It is then restored from the backup of a voter
      * that has completed the handover.
      */
     static void restoredDuringHandover(Simulation simulation) {
@@ -88,18 +88,20 @@ final class HandoverScenarios {
         VirtualNode misled = network.node(0);
         VirtualNode source = network.node(1);
         Transaction payment = new Treasury(network).pay(1, 1);
-        Transaction rival = new Treasury(network).pay(1, 2);
+        Transaction conflicting = new Treasury(network).pay(1, 2);
         runUntilJustBeforeOneLeaves(simulation, network);
         network.conditions()
                 .drop((_, to, message) -> to == misled && message instanceof LockReports);
         for (VirtualNode node : network.nodes()) {
-            node.deliver(new NodeEvent.Submitted(0, node == misled ? rival : payment));
+            node.deliver(new NodeEvent.Submitted(0, node == misled ? conflicting : payment));
         }
         network.await(
                 STEP_TIMEOUT,
                 () -> source.disk().load().finality().adopted() == 1,
                 "the source has completed the takeover");
-        simulation.require(isLockedFor(misled, rival), "the rival is not locked, as planned");
+        simulation.require(
+                isLockedFor(misled, conflicting),
+                "the conflicting spend is not locked, as planned");
 
         misled.crash();
         simulation.restore(misled, source.disk());
@@ -108,7 +110,9 @@ final class HandoverScenarios {
 
         network.await(
                 STEP_TIMEOUT, () -> misled.status().payments().approves(), "it approves again");
-        simulation.require(!isLockedFor(misled, rival), "it may approve the rival in the new set");
+        simulation.require(
+                !isLockedFor(misled, conflicting),
+                "it may approve the conflicting spend in the new set");
         simulation.require(
                 !misled.disk().transactions().contains(payment.txid()),
                 "the payment is in a block earlier than planned");

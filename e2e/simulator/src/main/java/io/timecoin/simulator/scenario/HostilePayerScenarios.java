@@ -23,7 +23,7 @@ import java.util.List;
 /** Defines scenarios with honest voters, in which payers try to stop the payments of others, or the blocks. */
 final class HostilePayerScenarios {
     /** More than the 64 MB of reported payments that release 1.3.0 takes from a voter. */
-    private static final int DEAD_MEGABYTES = 66;
+    private static final int UNRESOLVED_MEGABYTES = 66;
 
     /** The fewest payments that a real node lets its clients have in flight, and how long each holds its slot. */
     private static final int IN_FLIGHT = 64;
@@ -54,8 +54,8 @@ final class HostilePayerScenarios {
         PaymentScenarios.settle(simulation, network, spender);
     }
 
-    /** Every store holds large dead locks from an earlier release. A voter leaves, and then a newcomer needs them all. */
-    static void deadLocksOnDisk(Simulation simulation) {
+    /** Every store holds large unresolved locks from an earlier release. A voter leaves, and then a newcomer needs them all. */
+    static void unresolvedLocksOnDisk(Simulation simulation) {
         List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
         coins.addAll(HostilePayer.allocations());
         VirtualNetwork network =
@@ -71,10 +71,10 @@ final class HostilePayerScenarios {
                         victim,
                         TransactionRules.MAX_BYTES);
         long lockedAt = network.now().minus(Duration.ofHours(1)).getEpochSecond();
-        for (int coin = 0; coin < DEAD_MEGABYTES; coin++) {
-            List<Transaction> rivals = payer.signRivals();
-            for (int i = 0; i < rivals.size(); i++) {
-                network.node(i).disk().write(List.of(new Write.Lock(rivals.get(i), lockedAt)));
+        for (int coin = 0; coin < UNRESOLVED_MEGABYTES; coin++) {
+            List<Transaction> conflicts = payer.signConflicts();
+            for (int i = 0; i < conflicts.size(); i++) {
+                network.node(i).disk().write(List.of(new Write.Lock(conflicts.get(i), lockedAt)));
             }
         }
         network.startAll();
@@ -109,7 +109,7 @@ final class HostilePayerScenarios {
         for (VirtualNode node : network.up()) {
             simulation.require(
                     node.core().finality().size().transactions() == 0,
-                    node + " has dead locks in its mempool");
+                    node + " has unresolved locks in its mempool");
         }
     }
 

@@ -38,14 +38,14 @@ final class PaymentRecoveryScenarios {
                             simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
             List<VirtualNode> two = network.nodes().subList(0, 2);
             Transaction spend = new Treasury(network).pay(1, 1);
-            Transaction rival = new Treasury(network).pay(1, 2);
+            Transaction conflicting = new Treasury(network).pay(1, 2);
             network.conditions()
                     .drop((_, to, message) ->
                             message instanceof TransactionMessage
                                     || (two.contains(to) && message instanceof FinalityMessage));
             submit(network, spend, 0, 2);
-            submit(network, rival, 1);
-            submit(network, certified ? spend : rival, 3);
+            submit(network, conflicting, 1);
+            submit(network, certified ? spend : conflicting, 3);
             network.run(APPROVAL_TIME);
             VirtualNode witness = network.node(2);
             simulation.require(
@@ -58,7 +58,7 @@ final class PaymentRecoveryScenarios {
             RecoveryPlan plan = survivors.recover();
             network.run(OBSERVATION_TIME);
             simulation.require(
-                    plan.contested().size() == 2, "the plan does not name the rival spends");
+                    plan.contested().size() == 2, "the plan does not name the conflicting spends");
             simulation.require(
                     two.stream().allMatch(node -> node.disk().certified().isEmpty()),
                     "a tie is broken without a certificate");

@@ -62,8 +62,8 @@ final class PaymentScenarios {
         settle(simulation, network, spender);
     }
 
-    /** Two of six voters miss the payments before a change of the set, and lock their rivals. The new set needs one of the two. */
-    static void rivalsLockedBeforeHandover(Simulation simulation) {
+    /** Two of six voters miss the payments before a change of the set, and lock conflicting ones. The new set needs one of the two. */
+    static void conflictsLockedBeforeHandover(Simulation simulation) {
         VirtualNetwork network =
                 simulation.network(6, AdmissionRule.FREE, SimulatedRegistrar.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
@@ -82,7 +82,7 @@ final class PaymentScenarios {
         settle(simulation, network, spender);
     }
 
-    /** A voter that has approved one spend completes the quorum of its rival for a shop's full node, and for nobody else. */
+    /** A voter that has approved one spend completes the quorum of a conflicting one for a shop's full node, and for nobody else. */
     static void finalAtOneNode(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, Spender.allocations());
         VirtualNode shop = network.add(network.keys().signer("shop"));

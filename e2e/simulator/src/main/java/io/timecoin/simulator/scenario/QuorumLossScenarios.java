@@ -192,10 +192,10 @@ final class QuorumLossScenarios {
     static void bothHalvesRecover(Simulation simulation) {
         VirtualNetwork network = running(simulation, 4, AdmissionRule.FREE, List.of());
         List<VirtualNode> ours = network.nodes().subList(0, 2);
-        List<VirtualNode> rivals = network.nodes().subList(2, 4);
-        network.partition(Set.copyOf(rivals));
-        rivals.forEach(simulation::exclude);
-        RecoveryPlan rival = new SurvivorGroup(simulation, network, rivals).recover();
+        List<VirtualNode> competitors = network.nodes().subList(2, 4);
+        network.partition(Set.copyOf(competitors));
+        competitors.forEach(simulation::exclude);
+        RecoveryPlan competing = new SurvivorGroup(simulation, network, competitors).recover();
         SurvivorGroup survivors = new SurvivorGroup(simulation, network, ours);
         RecoveryPlan plan = survivors.recover();
 
@@ -204,11 +204,11 @@ final class QuorumLossScenarios {
         staysBelow(simulation, network, follower, plan);
         network.heal();
         staysBelow(simulation, network, follower, plan);
-        survivors.awaitBlocks(rival, rivals);
+        survivors.awaitBlocks(competing, competitors);
         SurvivorGroup.accept(follower, plan);
         survivors.awaitBlocks(plan, List.of(follower));
 
-        VirtualNode convert = rivals.getFirst();
+        VirtualNode convert = competitors.getFirst();
         SurvivorGroup.accept(convert, plan);
         simulation.require(
                 convert.status().readiness().reason().contains("conflicts with recovery"),

@@ -38,19 +38,19 @@ final class RegistrationScenarios {
     static void flood(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 4);
         VirtualNetwork network = chain.network();
-        List<VirtualNode> strangers =
+        List<VirtualNode> newcomers =
                 IntStream.range(0, REGISTRATIONS)
                         .mapToObj(i -> chain.add("stranger " + i))
                         .toList();
-        strangers.subList(RUNNING, REGISTRATIONS).forEach(network::remove);
+        newcomers.subList(RUNNING, REGISTRATIONS).forEach(network::remove);
         network.startAll();
-        strangers.forEach(chain.registrar()::register);
+        newcomers.forEach(chain.registrar()::register);
         chain.await(
-                () -> strangers.stream().allMatch(chain.registrar()::isRegistered),
+                () -> newcomers.stream().allMatch(chain.registrar()::isRegistered),
                 "all are registered");
         chain.runBlocks(8);
 
-        strangers.subList(0, RUNNING).forEach(network::remove);
+        newcomers.subList(0, RUNNING).forEach(network::remove);
         network.node(simulation.random().nextInt(4)).crash();
 
         chain.requireLiveness("with 50 silent standbys and one voter down");

@@ -92,7 +92,7 @@ final class ResyncScenarios {
      * Of three honest voters, one misses a payment, one is repaired after its block, and the third is slow to start. The first two
      * are a quorum that knows no spend of the coin.
      */
-    static void rivalAfterRepair(Simulation simulation) {
+    static void conflictAfterRepair(Simulation simulation) {
         for (Repair repair : Repair.values()) {
             VirtualNetwork network = simulation.network(3, Treasury.allocations());
             VirtualNode repaired = network.node(0);

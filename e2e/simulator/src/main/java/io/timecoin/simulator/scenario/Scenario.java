@@ -28,7 +28,7 @@ public enum Scenario {
     BACKFILL_OF_FEW(BootstrapScenarios::limitedBackfill),
     LOST_DISK(ResyncScenarios::lostDisk),
     RESET_BLOCKS(ResyncScenarios::resetBlocks),
-    RIVAL_AFTER_REPAIR(ResyncScenarios::rivalAfterRepair),
+    RIVAL_AFTER_REPAIR(ResyncScenarios::conflictAfterRepair),
     SLOW_DISK(InfrastructureScenarios::slowDisk),
     FULL_DISK(InfrastructureScenarios::fullDisk),
     MINORITY_PARTITION(InfrastructureScenarios::minorityPartition),
@@ -47,7 +47,7 @@ public enum Scenario {
     RANDOM_FAULTS_AND_LIES(RandomFaultScenarios::withByzantineNodes),
     EVERY_PAYMENT(PaymentScenarios::everyPayment),
     DOUBLE_SPENDS(PaymentScenarios::doubleSpends),
-    RIVALS_LOCKED_BEFORE_HANDOVER(PaymentScenarios::rivalsLockedBeforeHandover),
+    RIVALS_LOCKED_BEFORE_HANDOVER(PaymentScenarios::conflictsLockedBeforeHandover),
     REPORTED_BEFORE_ITS_PARENT(HandoverScenarios::reportedBeforeItsParent),
     RESTORED_DURING_HANDOVER(HandoverScenarios::restoredDuringHandover),
     FINAL_AT_ONE_NODE(PaymentScenarios::finalAtOneNode),
@@ -98,7 +98,7 @@ public enum Scenario {
     FALSE_LOCK_REPORTS(OverloadScenarios::falseLockReports),
     REPORT_FLOOD(OverloadScenarios::reportFlood),
     HOSTILE_PAYER(HostilePayerScenarios::everyMove),
-    DEAD_LOCKS_ON_DISK(HostilePayerScenarios::deadLocksOnDisk),
+    DEAD_LOCKS_ON_DISK(HostilePayerScenarios::unresolvedLocksOnDisk),
     SLOW_VOTERS_UNDER_LOAD(HostilePayerScenarios::slowVotersUnderLoad),
     GENERATED(GeneratedScenario::run);
 

@@ -43,9 +43,9 @@ final class UnseatingScenarios {
         network.remove(lost);
 
         for (int i = 0; i < REGISTRATIONS; i++) {
-            VirtualNode stranger = chain.add("stranger " + i);
-            network.remove(stranger);
-            chain.registrar().register(stranger);
+            VirtualNode newcomer = chain.add("stranger " + i);
+            network.remove(newcomer);
+            chain.registrar().register(newcomer);
             chain.runBlocks(1);
         }
 

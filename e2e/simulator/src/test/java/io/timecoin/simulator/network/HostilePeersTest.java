@@ -63,14 +63,14 @@ class HostilePeersTest {
     private final VirtualNetwork network = simulation.network(4);
     private final VirtualNode victim = network.node(0);
     private final VirtualNode outsider = network.add(network.keys().signer("nobody"));
-    private final HostilePeer stranger = new HostilePeer(network, outsider, victim);
+    private final HostilePeer unknownPeer = new HostilePeer(network, outsider, victim);
     private final HostilePeer member = new HostilePeer(network, network.node(1), victim);
 
     @BeforeEach
     void runTheNetwork() {
         network.startAll();
         network.run(Duration.ofSeconds(10));
-        observers.add(stranger);
+        observers.add(unknownPeer);
         observers.add(member);
         observers.add(this::keepReports);
     }
@@ -99,7 +99,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aStrangerMayNotSendTheLongestLines() {
+    void anUnknownPeerMayNotSendTheLongestLines() {
         List<Integer> limits = new ArrayList<>();
         observers.add((node, effect) -> {
             if (node == victim && effect instanceof NodeAction.HandshakeDone done) {
@@ -121,15 +121,15 @@ class HostilePeersTest {
     void aRangeToTheEndOfNumbersIsAnsweredWithAHundredAndOneBlocksAtMost() {
         network.run(Duration.ofMinutes(5));
         for (long end : List.of(-1L, Long.MAX_VALUE, Long.MIN_VALUE)) {
-            stranger.say(new GetBlocks(0, end));
-            stranger.say(new GetBlockRange(0, end));
-            stranger.say(new GetCertifiedBlocks(0, end));
-            stranger.say(new GetBlocks(Long.MAX_VALUE, end));
-            stranger.say(new GetBlocks(-1, end));
+            unknownPeer.say(new GetBlocks(0, end));
+            unknownPeer.say(new GetBlockRange(0, end));
+            unknownPeer.say(new GetCertifiedBlocks(0, end));
+            unknownPeer.say(new GetBlocks(Long.MAX_VALUE, end));
+            unknownPeer.say(new GetBlocks(-1, end));
         }
         network.run(Duration.ofSeconds(1));
 
-        assertThat(stranger.answers())
+        assertThat(unknownPeer.answers())
                 .anySatisfy(answer -> assertThat(blocks(answer)).isEqualTo(101))
                 .allSatisfy(answer -> assertThat(blocks(answer)).isLessThanOrEqualTo(101));
     }
@@ -149,8 +149,8 @@ class HostilePeersTest {
         Block next = block(before + 1, victim.disk().head().hash());
         Block orphan = block(before + 1, Hash.ZERO);
         for (Block block : List.of(orphan, next)) {
-            stranger.say(new BlockAnnouncement(block));
-            stranger.say(new BlocksResponse(List.of(block)));
+            unknownPeer.say(new BlockAnnouncement(block));
+            unknownPeer.say(new BlocksResponse(List.of(block)));
             member.say(new BlockAnnouncement(block));
         }
         network.run(Duration.ofMillis(20));
@@ -181,7 +181,7 @@ class HostilePeersTest {
     void aProposalInTheFormOfReferenceNodesStopsNobody() {
         Block next = block(victim.height() + 1, victim.disk().head().hash());
         member.say(new BlockProposal(next, "10.0.0.1", Bytes.EMPTY, 0, Optional.empty()));
-        stranger.say(new BlockProposal(next, "10.0.0.1", Bytes.EMPTY, 0, Optional.empty()));
+        unknownPeer.say(new BlockProposal(next, "10.0.0.1", Bytes.EMPTY, 0, Optional.empty()));
         network.run(Duration.ofMillis(20));
 
         assertThat(reports).filteredOn(NodeReport.MessageRefused.class::isInstance).hasSize(2);
@@ -189,8 +189,8 @@ class HostilePeersTest {
     }
 
     @Test
-    void votesOfStrangersAreNotEvenLookedAt() {
-        stranger.say(vote(victim.height() + 1, 0));
+    void votesOfUnknownPeersAreNotEvenLookedAt() {
+        unknownPeer.say(vote(victim.height() + 1, 0));
         network.run(Duration.ofMillis(20));
 
         assertThat(reports)
@@ -226,9 +226,9 @@ class HostilePeersTest {
 
     @Test
     void aHeightWithoutItsCertificateIsNotBelieved() {
-        stranger.say(
+        unknownPeer.say(
                 new ChainStatus(Long.MAX_VALUE, Hash.ZERO, Optional.empty(), Optional.empty()));
-        stranger.say(
+        unknownPeer.say(
                 new ChainStatus(
                         victim.height() + 100, Hash.ZERO, Optional.empty(), Optional.empty()));
         network.run(Duration.ofMillis(20));
@@ -241,8 +241,8 @@ class HostilePeersTest {
     @Test
     void blocksThatNobodyAskedForAreIgnored() {
         long before = victim.height();
-        stranger.say(new CertifiedBlocks(List.of()));
-        stranger.say(new BlocksResponse(List.of(block(before + 1, Hash.ZERO))));
+        unknownPeer.say(new CertifiedBlocks(List.of()));
+        unknownPeer.say(new BlocksResponse(List.of(block(before + 1, Hash.ZERO))));
         network.run(Duration.ofMillis(20));
 
         assertThat(network.links().connection(outsider, victim)).isPresent();
@@ -260,7 +260,7 @@ class HostilePeersTest {
                     .filter(Parsed.Ok.class::isInstance)
                     .map(parsed -> ((Parsed.Ok) parsed).message())
                     .forEach(message -> {
-                        stranger.say(message);
+                        unknownPeer.say(message);
                         member.say(message);
                     });
             network.run(Duration.ofMillis(100));

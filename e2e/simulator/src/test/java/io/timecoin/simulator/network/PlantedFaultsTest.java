@@ -48,11 +48,11 @@ class PlantedFaultsTest {
 
     @Test
     void whatNobodyPassesOnIsNoticed() {
-        assertThat(firstViolation(PlantedFaultsTest::strangersWhomNobodyHelps))
+        assertThat(firstViolation(PlantedFaultsTest::disconnectedPairWhomNobodyHelps))
                 .hasValueSatisfying(sentence -> assertThat(sentence).startsWith("blocks stop"));
     }
 
-    private static void strangersWhomNobodyHelps(Simulation simulation) {
+    private static void disconnectedPairWhomNobodyHelps(Simulation simulation) {
         VirtualNetwork network = simulation.network(4);
         network.nodes().forEach(node -> node.injectFault(SoftwareFault.NO_RELAY));
         InfrastructureScenarios.disconnectedPair(simulation, network);

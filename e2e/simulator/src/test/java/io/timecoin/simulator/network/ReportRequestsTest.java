@@ -23,8 +23,8 @@ class ReportRequestsTest {
     private int reports;
 
     @Test
-    void aVoterGetsTwoLockReportsASecondAndAStrangerNone() {
-        VirtualNode stranger = network.add(network.keys().signer("stranger"));
+    void aVoterGetsTwoLockReportsASecondAndAnUnknownPeerNone() {
+        VirtualNode unknownPeer = network.add(network.keys().signer("stranger"));
         network.startAll();
         network.run(Duration.ofSeconds(4));
         Spender spender = new Spender(network, simulation.random(), false);
@@ -34,7 +34,7 @@ class ReportRequestsTest {
                 MembershipScenarios.join(simulation, network, registrar, "masternode 4");
         network.run(Duration.ofSeconds(10));
 
-        assertThat(answersToFiftyRequestsOf(stranger)).isZero();
+        assertThat(answersToFiftyRequestsOf(unknownPeer)).isZero();
         assertThat(answersToFiftyRequestsOf(newcomer)).isEqualTo(2);
         assertThat(answersToFiftyRequestsOf(newcomer)).isEqualTo(2);
     }

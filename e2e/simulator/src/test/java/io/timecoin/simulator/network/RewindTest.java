@@ -53,7 +53,7 @@ class RewindTest {
     private final VirtualNode first = voters.getFirst();
     private final VirtualNode last = voters.getLast();
     private final Transaction dropped = new Treasury(network).pay(1, 1);
-    private final Transaction rival = new Treasury(network).pay(1, 2);
+    private final Transaction conflicting = new Treasury(network).pay(1, 2);
     private VirtualDisk backup = first.disk();
 
     @BeforeEach
@@ -79,10 +79,10 @@ class RewindTest {
 
         network.startAll();
         awaitNewBranch(voters);
-        first.deliver(new NodeEvent.Submitted(0, rival));
+        first.deliver(new NodeEvent.Submitted(0, conflicting));
         network.run(Duration.ofMillis(1));
         voters.subList(0, 3).forEach(voter -> send(last, voter, proof));
-        awaitInBlock(rival);
+        awaitInBlock(conflicting);
         assertThat(voters).noneMatch(voter -> voter.disk().certified().contains(dropped.txid()));
     }
 
@@ -93,7 +93,7 @@ class RewindTest {
         backup = first.disk().snapshot();
         rewind(voters);
         network.startAll();
-        voters.forEach(voter -> voter.deliver(new NodeEvent.Submitted(0, rival)));
+        voters.forEach(voter -> voter.deliver(new NodeEvent.Submitted(0, conflicting)));
 
         awaitInBlock(dropped);
 
@@ -132,8 +132,8 @@ class RewindTest {
                 .noneMatch(report ->
                         report instanceof NodeReport.Halted
                                 || report instanceof NodeReport.EvidenceFound);
-        first.deliver(new NodeEvent.Submitted(0, rival));
-        awaitInBlock(rival);
+        first.deliver(new NodeEvent.Submitted(0, conflicting));
+        awaitInBlock(conflicting);
     }
 
     @Test
@@ -191,11 +191,11 @@ class RewindTest {
         VirtualNode fresh = network.add(network.keys().signer("new"));
         network.start(fresh);
 
-        first.deliver(new NodeEvent.Submitted(0, rival));
-        awaitInBlock(rival);
+        first.deliver(new NodeEvent.Submitted(0, conflicting));
+        awaitInBlock(conflicting);
         network.await(
                 SOON,
-                () -> fresh.disk().transactions().contains(rival.txid()),
+                () -> fresh.disk().transactions().contains(conflicting.txid()),
                 "the new node has the payment");
 
         MembershipProof proof = new MembershipProof(network.genesis(), network.keys());
@@ -216,11 +216,11 @@ class RewindTest {
         network.start(last);
         awaitNewBranch(voters);
         first.crash();
-        last.deliver(new NodeEvent.Submitted(0, rival));
+        last.deliver(new NodeEvent.Submitted(0, conflicting));
 
         network.await(
                 SOON,
-                () -> last.disk().transactions().contains(rival.txid()),
+                () -> last.disk().transactions().contains(conflicting.txid()),
                 "a payment that needs its approval");
         assertThat(reports).noneMatch(NodeReport.RewindSkipped.class::isInstance);
     }
@@ -273,9 +273,9 @@ class RewindTest {
 
         network.startAll();
         network.run(Duration.ofSeconds(5));
-        first.deliver(new NodeEvent.Submitted(0, rival));
+        first.deliver(new NodeEvent.Submitted(0, conflicting));
 
-        awaitInBlock(rival);
+        awaitInBlock(conflicting);
         assertThat(branch(first)).isEqualTo(Branch.ORIGINAL);
         assertThat(reports).filteredOn(NodeReport.RewindSkipped.class::isInstance).hasSize(2);
     }
@@ -291,8 +291,8 @@ class RewindTest {
         new SurvivorGroup(new Simulation(1, List.of()), network, survivors).recover();
 
         awaitNewBranch(survivors);
-        first.deliver(new NodeEvent.Submitted(0, rival));
-        awaitInBlock(rival);
+        first.deliver(new NodeEvent.Submitted(0, conflicting));
+        awaitInBlock(conflicting);
     }
 
     @Test

@@ -86,7 +86,7 @@ class GeneratedScenarioTest {
                                     "mayLock",
                                     new Defect.Returns(true),
                                     Scenario.GENERATED,
-                                    "and its rival|a rival of"),
+                                    "and the conflicting|which conflicts with"),
                             Feature.RIVALS),
                     new Planted(
                             new Defect(
@@ -197,7 +197,7 @@ class GeneratedScenarioTest {
                             Feature.REPLAYS),
                     new Planted(
                             new Defect(
-                                    "a final payment whose rival is locked is not stored",
+                                    "a final payment is not stored if a conflicting one is locked",
                                     "node.finality.handover.LockedTransactions",
                                     "keep",
                                     new Defect.DoesNothing(),

@@ -221,7 +221,7 @@ class TestnetIT {
         @Test
         void mistakesAreRefusedWithTheirReason() {
             String account = testnet.getAccounts().get(9);
-            String stranger = newAddress();
+            String outsider = newAddress();
 
             assertThat(status(testnet.getControlUrl(), "/testnet"))
                     .as("without the token")
@@ -232,9 +232,9 @@ class TestnetIT {
                     .hasMessageContainingAll("400", "is no address");
             assertThatThrownBy(() -> testnet.fund(account, new BigDecimal("-1")))
                     .hasMessageContainingAll("400", "not an amount");
-            assertThatThrownBy(() -> testnet.pay(stranger, account, BigDecimal.ONE))
+            assertThatThrownBy(() -> testnet.pay(outsider, account, BigDecimal.ONE))
                     .hasMessageContainingAll("400", "not a funded account");
-            assertThatThrownBy(() -> testnet.pay(account, stranger, new BigDecimal("20000")))
+            assertThatThrownBy(() -> testnet.pay(account, outsider, new BigDecimal("20000")))
                     .hasMessageContainingAll("400", "10000 TIME in 5 coins");
             assertThatThrownBy(() -> testnet.rpc("nonsense")).isInstanceOf(TestnetException.class);
         }

@@ -169,7 +169,7 @@ final class StatusView {
                 counters.failed(),
                 counters.refused(),
                 counters.duplicates(),
-                counters.failedWithStrangers());
+                counters.failedWithUnknownPeers());
     }
 
     private NodeStatus.Peer peerStatus(PeerStatus peer, Instant now) {

@@ -69,7 +69,7 @@ final class MempoolCleaner {
         }
         if (certified.size() < known.size()) {
             List<Transaction> payments = block.transactions().stream().skip(1).toList();
-            payments.forEach(payment -> removeWithRivals(payment, block));
+            payments.forEach(payment -> removeWithConflicts(payment, block));
             return payments;
         }
         certified.forEach(PendingTransaction::confirm);
@@ -105,12 +105,12 @@ final class MempoolCleaner {
         }
     }
 
-    private void removeWithRivals(Transaction payment, Block block) {
+    private void removeWithConflicts(Transaction payment, Block block) {
         Hash txid = payment.txid();
         early.take(txid);
         mempool.find(txid).ifPresent(certifier::remove);
-        for (PendingTransaction rival : mempool.conflicts(txid, payment.spends())) {
-            certifier.drop(rival, "an input was spent by " + txid);
+        for (PendingTransaction conflicting : mempool.conflicts(txid, payment.spends())) {
+            certifier.drop(conflicting, "an input was spent by " + txid);
         }
         confirm(payment, block);
     }

@@ -211,8 +211,9 @@ final class TransactionIntake {
     /** Drops the transactions that conflict with one that a quorum has approved, or may have. */
     void dropConflicts(Transaction transaction, Hash txid) {
         mempool.conflicts(txid, transaction.spends()).stream()
-                .filter(rival -> !rival.isFinal())
-                .forEach(rival -> certifier.drop(rival, "a quorum has approved " + txid));
+                .filter(conflicting -> !conflicting.isFinal())
+                .forEach(conflicting ->
+                        certifier.drop(conflicting, "a quorum has approved " + txid));
     }
 
     /**
@@ -221,8 +222,8 @@ final class TransactionIntake {
      */
     private void dropOverruled(Transaction transaction, Hash txid) {
         mempool.conflicts(txid, transaction.spends()).stream()
-                .filter(rival -> !rival.isCertified())
-                .forEach(
-                        rival -> certifier.drop(rival, "the current voters have approved " + txid));
+                .filter(conflicting -> !conflicting.isCertified())
+                .forEach(conflicting ->
+                        certifier.drop(conflicting, "the current voters have approved " + txid));
     }
 }

@@ -319,7 +319,7 @@ final class HandshakeDriver {
                     new PeerReport.ConnectionRefused(
                             session.id, session.remote, why.reason(), why.detail()));
         } else {
-            counts.failed(isStranger(session));
+            counts.failed(isUnknownPeer(session));
             out.add(
                     new PeerReport.HandshakeFailed(
                             session.id,
@@ -346,7 +346,7 @@ final class HandshakeDriver {
      * Whether the peer is unknown, which is any peer except one that this node dialled with a configured node ID.
      * Anyone can dial in or announce an address, so such a failure says nothing about the health of the network.
      */
-    private boolean isStranger(Session session) {
+    private boolean isUnknownPeer(Session session) {
         return !session.isOutbound() || targets.expected(session.remote).isEmpty();
     }
 

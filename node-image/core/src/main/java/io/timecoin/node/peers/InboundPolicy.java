@@ -88,14 +88,14 @@ final class InboundPolicy {
         if (isBanned(host, now)) {
             return Optional.of(banned(host));
         }
-        Predicate<Session> stranger =
+        Predicate<Session> isUnknownPeer =
                 session -> session != proven && session.isHandshakeComplete() && !isMember(session);
-        if (count(sessions, stranger.and(session -> isOf(host, session)))
-                >= settings.slots().strangersPerAddress()) {
+        if (count(sessions, isUnknownPeer.and(session -> isOf(host, session)))
+                >= settings.slots().unknownPeersPerAddress()) {
             return Optional.of(
                     new Refused(CloseReason.NO_SLOT, "too many connections from " + host));
         }
-        if (count(sessions, stranger) >= nonVoterSlots()) {
+        if (count(sessions, isUnknownPeer) >= nonVoterSlots()) {
             return Optional.of(
                     new Refused(
                             CloseReason.NO_SLOT, "the remaining slots are kept for masternodes"));

@@ -11,7 +11,7 @@ final class PeerCounts {
     private long begun;
     private long completed;
     private long failed;
-    private long failedWithStrangers;
+    private long failedWithUnknownPeers;
     private long refused;
     private long duplicates;
     private long connectionsLost;
@@ -24,10 +24,10 @@ final class PeerCounts {
         completed++;
     }
 
-    void failed(boolean isStranger) {
+    void failed(boolean isUnknownPeer) {
         failed++;
-        if (isStranger) {
-            failedWithStrangers++;
+        if (isUnknownPeer) {
+            failedWithUnknownPeers++;
         }
     }
 
@@ -52,7 +52,7 @@ final class PeerCounts {
                 begun,
                 completed,
                 failed,
-                failedWithStrangers,
+                failedWithUnknownPeers,
                 refused,
                 duplicates,
                 connectionsLost,

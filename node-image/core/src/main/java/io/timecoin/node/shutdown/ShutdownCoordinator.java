@@ -49,8 +49,8 @@ public final class ShutdownCoordinator {
     /** How long the next in line waits, so that the other voters have the goodbye before its request. */
     private static final Duration HANDOVER_DELAY = Duration.ofMillis(50);
 
-    /** The first in line has few rivals, so its jitter is that of this many voters for each request that has failed. */
-    private static final int RIVALS_PER_REQUEST = 4;
+    /** The first in line has few competitors, so its jitter is that of this many voters for each request that has failed. */
+    private static final int COMPETITORS_PER_REQUEST = 4;
 
     /** The retry jitter per voter, so that concurrent requests do not collide repeatedly. */
     private static final Duration JITTER_PER_VOTER = Duration.ofMillis(150);
@@ -197,11 +197,12 @@ public final class ShutdownCoordinator {
         long number = refused.number();
         Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
         long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
-        boolean hasFewRivals = placeInLine() == 0 && !refused.isExpired();
-        long rivals = hasFewRivals ? Math.min(members, RIVALS_PER_REQUEST * number) : members;
+        boolean hasFewCompetitors = placeInLine() == 0 && !refused.isExpired();
+        long competitors =
+                hasFewCompetitors ? Math.min(members, COMPETITORS_PER_REQUEST * number) : members;
         return MIN_RETRY_DELAY.plus(
                 JITTER_PER_VOTER
-                        .multipliedBy(rivals)
+                        .multipliedBy(competitors)
                         .multipliedBy(part + (long) JITTER_STEPS * placeInLine())
                         .dividedBy(JITTER_STEPS));
     }

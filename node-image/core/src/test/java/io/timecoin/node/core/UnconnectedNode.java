@@ -234,7 +234,7 @@ public final class UnconnectedNode {
     }
 
     /** Returns another spend of the payment's coin. */
-    public Transaction rivalOf(Transaction payment) {
+    public Transaction conflictingWith(Transaction payment) {
         return SpendProof.sign(
                 chain.chainId(),
                 new Transaction(1, payment.inputs(), payment.outputs(), 0, 1),

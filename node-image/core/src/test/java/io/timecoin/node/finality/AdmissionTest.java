@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which payments enter the mempool of masternode 0, and which of two rivals stays. */
+/** Which payments enter the mempool of masternode 0, and which of two conflicting ones stays. */
 class AdmissionTest extends ScriptedVoters {
     private final Transaction payment = world.payment();
-    private final Transaction rival = world.secondPayment();
+    private final Transaction conflicting = world.secondPayment();
     private final Transaction orphan = join(invented(0, 1).spends().getFirst(), payment);
 
     @Test
@@ -35,32 +35,32 @@ class AdmissionTest extends ScriptedVoters {
     }
 
     @Test
-    void theFirstOfTwoRivalsStays() {
+    void theFirstOfTwoConflictingSpendsStays() {
         gossip(payment);
 
-        assertThat(refusal(rival)).isEqualTo(SubmissionOutcome.Reason.CONFLICT);
+        assertThat(refusal(conflicting)).isEqualTo(SubmissionOutcome.Reason.CONFLICT);
         assertThat(mempool()).containsExactly(payment);
         assertThat(node.state(payment.spends().getFirst()))
                 .containsInstanceOf(UtxoState.SpentPending.class);
     }
 
     @Test
-    void aRivalDisplacesTheFirstOnlyWithAQuorum() {
+    void aConflictingSpendDisplacesTheFirstOnlyWithAQuorum() {
         gossip(payment);
-        approveAtOthers(rival, 2);
-        gossip(rival);
+        approveAtOthers(conflicting, 2);
+        gossip(conflicting);
         assertThat(mempool()).containsExactly(payment);
 
-        approveAtOthers(rival, 3);
-        gossip(rival);
-        assertThat(mempool()).containsExactly(rival);
+        approveAtOthers(conflicting, 3);
+        gossip(conflicting);
+        assertThat(mempool()).containsExactly(conflicting);
     }
 
     @Test
     void nothingDisplacesAFinalPayment() {
         show(payment, 0);
 
-        show(rival, 0);
+        show(conflicting, 0);
         resendAfter(Duration.ofHours(1));
 
         assertThat(mempool()).containsExactly(payment);
@@ -130,8 +130,8 @@ class AdmissionTest extends ScriptedVoters {
     }
 
     @Test
-    void aBlockRemovesTheRivalsOfItsPayments() {
-        gossip(rival);
+    void aBlockRemovesWhatConflictsWithItsPayments() {
+        gossip(conflicting);
 
         take(world.commit(NOW, payment));
 
@@ -161,9 +161,9 @@ class AdmissionTest extends ScriptedVoters {
     }
 
     @Test
-    void aPaymentWithAStoredCertificateDisplacesItsRival() {
+    void aPaymentWithAStoredCertificateDisplacesAConflictingOne() {
         changeSet();
-        gossip(rival);
+        gossip(conflicting);
 
         show(payment, 0);
 

@@ -21,16 +21,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What masternode 0 calls final after a restart, a repair, a recovery and a rewind. */
 class CarriedPaymentsTest extends ScriptedVoters {
     private final Transaction payment = world.payment();
-    private final Transaction rival = world.secondPayment();
+    private final Transaction conflicting = world.secondPayment();
 
     @Test
-    void aFinalPaymentWhoseRivalItHadLockedOutlastsARestart() {
+    void aFinalPaymentThatConflictsWithItsLockOutlastsARestart() {
         finalOverOwnLock();
 
         restart();
 
         assertThat(includable()).containsExactly(payment);
-        assertThat(holderOfInput(payment)).contains(rival.txid());
+        assertThat(holderOfInput(payment)).contains(conflicting.txid());
         assertThat(node.newestApprovals()).isEmpty();
     }
 
@@ -262,12 +262,12 @@ class CarriedPaymentsTest extends ScriptedVoters {
     void afterARecoveryACertificateOfThePreviousSetDisplacesNoPayment() {
         world.followsRecovery = true;
         handOver(List.of());
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
 
         show(payment, 0);
-        approveAtOthers(rival, 3);
+        approveAtOthers(conflicting, 3);
 
-        assertThat(includable()).containsExactly(rival);
+        assertThat(includable()).containsExactly(conflicting);
     }
 
     @Test
@@ -275,9 +275,9 @@ class CarriedPaymentsTest extends ScriptedVoters {
         show(payment, 0);
         changeSet();
 
-        show(rival, 1);
+        show(conflicting, 1);
 
-        assertThat(includable()).containsExactly(rival);
+        assertThat(includable()).containsExactly(conflicting);
     }
 
     @ParameterizedTest
@@ -325,13 +325,13 @@ class CarriedPaymentsTest extends ScriptedVoters {
         world.nextSlot = NOW.plus(Duration.ofDays(1));
         world.standing = Standing.REWINDING;
         restart();
-        assertThat(approvedAfter(rival)).isEmpty();
+        assertThat(approvedAfter(conflicting)).isEmpty();
 
         commitRewindBlock();
         become(Standing.CURRENT);
 
         assertThat(finalPayments()).isEmpty();
-        assertThat(approvedAfter(rival)).containsExactly(payment.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
         approveAtOthers(payment, 2);
         assertThat(approvedAfter()).containsExactly(child.txid());
     }
@@ -354,7 +354,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void aFinalPaymentOfTheBackupWinsOverAReportedRivalAtTheNextChangeOfTheVoters() {
+    void aFinalPaymentOfTheBackupWinsOverAReportedConflictingSpendAtTheNextChangeOfTheVoters() {
         show(payment, 0);
         world.standing = Standing.REWINDING;
         restart();
@@ -364,14 +364,14 @@ class CarriedPaymentsTest extends ScriptedVoters {
         commit(Hash.ZERO);
 
         world.report(1, 1, List.of()).forEach(this::take);
-        Transaction child = world.paymentAfter(rival);
-        world.report(REPORTER, 1, List.of(rival, child)).forEach(this::take);
+        Transaction child = world.paymentAfter(conflicting);
+        world.report(REPORTER, 1, List.of(conflicting, child)).forEach(this::take);
         gossip(child);
-        gossip(rival);
+        gossip(conflicting);
 
-        assertThat(approvedAfter(rival)).containsExactly(payment.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
         assertThat(node.reportOf(1).getFirst().txids())
-                .containsExactlyInAnyOrder(payment.txid(), rival.txid(), child.txid());
+                .containsExactlyInAnyOrder(payment.txid(), conflicting.txid(), child.txid());
     }
 
     @Test
@@ -404,7 +404,7 @@ class CarriedPaymentsTest extends ScriptedVoters {
     }
 
     private void finalOverOwnLock() {
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         show(payment, 0);
         assertThat(finalPayments()).containsExactly(payment);
     }

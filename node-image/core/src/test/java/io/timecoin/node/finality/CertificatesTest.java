@@ -133,10 +133,12 @@ class CertificatesTest extends ScriptedVoters {
 
     @Test
     void aCertificateDoesNotVouchForAnotherPayment() {
-        Transaction rival = world.secondPayment();
+        Transaction conflicting = world.secondPayment();
         gossip(payment);
 
-        take(new FinalityEvent.Certified(world.certificate(invented(0, 1), 0), Optional.of(rival)));
+        take(
+                new FinalityEvent.Certified(
+                        world.certificate(invented(0, 1), 0), Optional.of(conflicting)));
 
         assertThat(mempool()).containsExactly(payment);
     }
@@ -217,7 +219,7 @@ class CertificatesTest extends ScriptedVoters {
     }
 
     @Test
-    void subscribersHearThatAPaymentIsAcceptedOrFinalAndThatItsRivalIsDropped() {
+    void subscribersHearThatAPaymentIsAcceptedOrFinalAndThatAConflictingOneIsDropped() {
         gossip(world.secondPayment());
 
         assertThat(only(FinalityEffect.Notify.class, show(payment, 0)))
@@ -231,15 +233,16 @@ class CertificatesTest extends ScriptedVoters {
 
     @ParameterizedTest(name = "in the same set: {0}")
     @ValueSource(booleans = {false, true})
-    void aStoredCertificateConvictsItsSignerOfApprovingARivalOnlyInTheSameSet(boolean isSameSet) {
-        Transaction rival = join(world.payments(1).getFirst().spends().getFirst(), payment);
+    void aStoredCertificateConvictsItsSignerOfApprovingAConflictingSpendOnlyInTheSameSet(
+            boolean isSameSet) {
+        Transaction conflicting = join(world.payments(1).getFirst().spends().getFirst(), payment);
         show(payment, 0);
         if (!isSameSet) {
             changeSet();
         }
-        take(new FinalityEvent.Approved(world.approvals(rival, 2).getLast()));
+        take(new FinalityEvent.Approved(world.approvals(conflicting, 2).getLast()));
 
-        assertThat(only(FinalityEffect.FoundEvidence.class, gossip(rival)))
+        assertThat(only(FinalityEffect.FoundEvidence.class, gossip(conflicting)))
                 .map(found -> (Evidence.TwoApprovals) found.evidence())
                 .hasSize(isSameSet ? 1 : 0)
                 .allMatch(evidence ->

@@ -76,7 +76,7 @@ class CheapPaymentsTest extends ScriptedPayers {
     @Test
     void oneThatCanNeverBeApprovedExpires() {
         Transaction lockedOut = cheap(QUARTER);
-        world.disk.saveLocks(rivalOf(lockedOut), 0);
+        world.disk.saveLocks(conflictingWith(lockedOut), 0);
         accept(lockedOut);
 
         for (int minute = 0; minute < 11; minute++) {

@@ -40,7 +40,8 @@ class EvictionTest extends ScriptedPayers {
 
         assertThat(pending()).hasSize(FULL);
         assertThat(holderOfInput(oldest)).contains(oldest.txid());
-        assertThat(approvedAfter(rivalOf(oldest))).doesNotContain(rivalOf(oldest).txid());
+        assertThat(approvedAfter(conflictingWith(oldest)))
+                .doesNotContain(conflictingWith(oldest).txid());
         tick(Duration.ofSeconds(10));
         assertThat(node.describeOverload()).isEmpty();
     }
@@ -62,12 +63,12 @@ class EvictionTest extends ScriptedPayers {
     @Test
     void onlyANewOrdinaryPaymentThatEvictsIsRelayedAtOnce() {
         Transaction first = cheap(MEGABYTE);
-        assertThat(relayed(fromStranger(first))).containsExactly(first.txid());
+        assertThat(relayed(fromUnknownPeer(first))).containsExactly(first.txid());
         fill(FULL - 1, this::cheap);
         Transaction ordinary = ordinary(MEGABYTE);
 
-        assertThat(relayed(fromStranger(cheap(MEGABYTE)))).isEmpty();
-        assertThat(relayed(fromStranger(ordinary))).containsExactly(ordinary.txid());
+        assertThat(relayed(fromUnknownPeer(cheap(MEGABYTE)))).isEmpty();
+        assertThat(relayed(fromUnknownPeer(ordinary))).containsExactly(ordinary.txid());
     }
 
     @Test
@@ -91,7 +92,7 @@ class EvictionTest extends ScriptedPayers {
         return world.padded(Utxo.createdBy(parent).getFirst(), Fees.forSize(MEGABYTE), MEGABYTE);
     }
 
-    private List<FinalityEffect> fromStranger(Transaction payment) {
+    private List<FinalityEffect> fromUnknownPeer(Transaction payment) {
         return take(new FinalityEvent.Gossiped(payment, true));
     }
 

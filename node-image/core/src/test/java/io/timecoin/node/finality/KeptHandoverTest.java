@@ -15,10 +15,10 @@ class KeptHandoverTest extends ScriptedVoters {
     private static final Hash OLD_HEAD = Sha256.hash(Bytes.utf8("old head"));
 
     private final Transaction payment = world.payment();
-    private final Transaction rival = world.secondPayment();
+    private final Transaction conflicting = world.secondPayment();
 
     @Test
-    void itApprovesAgainAtItsOldHeadButNoRivalOfWhatItHadTakenOver() {
+    void itApprovesAgainAtItsOldHeadButNothingThatConflictsWithWhatItHadTakenOver() {
         handOver(List.of(payment));
         repair();
         take(RESEND);
@@ -27,13 +27,15 @@ class KeptHandoverTest extends ScriptedVoters {
         commit(OLD_HEAD);
 
         Transaction other = world.payments(1).getFirst();
-        assertThat(approvedAfter(rival, other)).contains(other.txid()).doesNotContain(rival.txid());
+        assertThat(approvedAfter(conflicting, other))
+                .contains(other.txid())
+                .doesNotContain(conflicting.txid());
     }
 
     @Test
     void itReplacesNoLockOfTheCurrentSet() {
         handOver(List.of());
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         repair();
         world.disk.savePayment(payment);
         world.disk.certificates().put(payment.txid(), world.certificate(payment, 0));
@@ -41,7 +43,7 @@ class KeptHandoverTest extends ScriptedVoters {
         commit(OLD_HEAD);
 
         assertThat(node.hasTakenOver()).isTrue();
-        assertThat(holderOfInput(payment)).contains(rival.txid());
+        assertThat(holderOfInput(payment)).contains(conflicting.txid());
     }
 
     @Test

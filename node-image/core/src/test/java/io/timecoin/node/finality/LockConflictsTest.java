@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Masternode 0 takes over two payments that spend the same output. */
 class LockConflictsTest extends ScriptedVoters {
     private final Transaction payment = world.payment();
-    private final Transaction rival = world.secondPayment();
+    private final Transaction conflicting = world.secondPayment();
 
     @Test
     void neitherIsApprovedUntilACertificateOfTheEndedSetDecides() {
         contest();
-        assertThat(approvedAfter(payment, rival)).isEmpty();
+        assertThat(approvedAfter(payment, conflicting)).isEmpty();
 
         show(payment, 0);
 
@@ -42,7 +42,7 @@ class LockConflictsTest extends ScriptedVoters {
             restart();
         }
 
-        assertThat(asked()).containsExactlyInAnyOrder(payment.txid(), rival.txid());
+        assertThat(asked()).containsExactlyInAnyOrder(payment.txid(), conflicting.txid());
         assertThat(only(FinalityEffect.Ask.class, take(RESEND)))
                 .flatMap(FinalityEffect.Ask::from)
                 .hasSize(5);
@@ -52,17 +52,17 @@ class LockConflictsTest extends ScriptedVoters {
     void aThirdSpendDoesNotWinAContestedOutput() {
         Transaction third = world.signed(payment.spends(), 1, OneApprover.COIN / 2);
 
-        handOver(List.of(payment, rival, third));
+        handOver(List.of(payment, conflicting, third));
 
-        assertThat(approvedAfter(payment, rival, third)).isEmpty();
+        assertThat(approvedAfter(payment, conflicting, third)).isEmpty();
     }
 
     @Test
     void aCertificateThatCameBeforeTheTakeoverDecidesAtOnce() {
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         changeSet();
         show(payment, 0);
-        assertThat(holderOfInput(payment)).contains(rival.txid());
+        assertThat(holderOfInput(payment)).contains(conflicting.txid());
 
         report(REPORTER, List.of(payment));
 
@@ -71,32 +71,32 @@ class LockConflictsTest extends ScriptedVoters {
 
     /** A full mempool refuses even a final payment; a bad signature does the same at less cost. */
     @Test
-    void aReportedRivalDoesNotContestALockedFinalPaymentThatTheMempoolRefuses() {
+    void aReportedConflictingSpendDoesNotContestALockedFinalPaymentThatTheMempoolRefuses() {
         Transaction refused = unsigned(payment);
         world.disk.saveLocks(refused, 1);
         world.disk.certificates().put(refused.txid(), world.certificate(refused, 0));
         changeSet();
 
-        take(new FinalityEvent.Recovered(1, List.of(rival), List.of()));
+        take(new FinalityEvent.Recovered(1, List.of(conflicting), List.of()));
 
         assertThat(holderOfInput(refused)).contains(refused.txid());
     }
 
     @Test
-    void aReportedRivalDoesNotLockTheInputOfAFinalPaymentOfTheMempool() {
+    void aReportedConflictingSpendDoesNotLockTheInputOfAFinalPaymentOfTheMempool() {
         changeSet();
         show(payment, 0);
 
-        report(REPORTER, List.of(rival));
+        report(REPORTER, List.of(conflicting));
 
         assertThat(node.lockedTransactions()).containsExactly(payment);
         assertThat(approvedAfter()).containsExactly(payment.txid());
     }
 
     @Test
-    void aReportedPaymentDisplacesARivalThatThisNodeHasNotLocked() {
+    void aReportedPaymentDisplacesAConflictingSpendThatThisNodeHasNotLocked() {
         changeSet();
-        gossip(rival);
+        gossip(conflicting);
 
         report(REPORTER, List.of(payment));
 
@@ -160,22 +160,26 @@ class LockConflictsTest extends ScriptedVoters {
 
         take(
                 new FinalityEvent.Recovered(
-                        1, List.of(payment, rival), List.of(world.certificate(rival, 0))));
+                        1,
+                        List.of(payment, conflicting),
+                        List.of(world.certificate(conflicting, 0))));
 
-        assertThat(approvedAfter()).containsExactly(rival.txid());
+        assertThat(approvedAfter()).containsExactly(conflicting.txid());
     }
 
     @Test
-    void aCertificateInTheStatementsReplacesTheOwnLockOfARival() {
+    void aCertificateInTheStatementsReplacesTheOwnLockOfAConflictingSpend() {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
         changeSet();
 
         List<FinalityEffect> effects =
                 take(
                         new FinalityEvent.Recovered(
-                                1, List.of(rival), List.of(world.certificate(rival, 0))));
+                                1,
+                                List.of(conflicting),
+                                List.of(world.certificate(conflicting, 0))));
 
-        assertThat(holderOfInput(rival)).contains(rival.txid());
+        assertThat(holderOfInput(conflicting)).contains(conflicting.txid());
         assertThat(effects).doesNotHaveAnyElementsOfTypes(FinalityEffect.LateConflict.class);
     }
 
@@ -195,7 +199,7 @@ class LockConflictsTest extends ScriptedVoters {
     @CsvSource({"1, true", "0, true", "0, false"})
     void aTakeoverThatARepairRepeatsReplacesNoLock(long set, boolean isEarly) {
         handOver(List.of());
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         repair();
         if (isEarly) {
             show(payment, set);
@@ -206,7 +210,7 @@ class LockConflictsTest extends ScriptedVoters {
         show(payment, set);
 
         assertThat(node.hasTakenOver()).isTrue();
-        assertThat(holderOfInput(payment)).contains(rival.txid());
+        assertThat(holderOfInput(payment)).contains(conflicting.txid());
         assertThat(approvedAfter(payment)).doesNotContain(payment.txid());
     }
 
@@ -241,15 +245,18 @@ class LockConflictsTest extends ScriptedVoters {
         report(1, List.of(loser));
         report(
                 REPORTER,
-                List.of(payment, rival, world.signed(payment.spends(), 1, OneApprover.COIN / 2)));
+                List.of(
+                        payment,
+                        conflicting,
+                        world.signed(payment.spends(), 1, OneApprover.COIN / 2)));
 
         assertThat(holderOfInput(payment)).contains(loser.txid());
     }
 
     @Test
-    void aRepeatedTakeoverLogsNoRivalOfTheCurrentSet() {
+    void aRepeatedTakeoverLogsNoConflictingSpendOfTheCurrentSet() {
         handOver(List.of());
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         repair();
         report(1, List.of());
         gossip(payment);
@@ -272,7 +279,7 @@ class LockConflictsTest extends ScriptedVoters {
     @ParameterizedTest(name = "set 1 begins at height {0}")
     @ValueSource(longs = {7, 8})
     void aSetThatBeginsAboveTheOldHeadEndsTheRepair(long height) {
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         world.disk.adopt(1);
         world.disk.abstain(Abstention.afterRepair(0, 7));
         repair();
@@ -283,7 +290,7 @@ class LockConflictsTest extends ScriptedVoters {
         report(1, List.of());
         report(REPORTER, List.of(payment));
 
-        assertThat(holderOfInput(payment)).contains((height > 7 ? payment : rival).txid());
+        assertThat(holderOfInput(payment)).contains((height > 7 ? payment : conflicting).txid());
         assertThat(world.disk.adoptedBeforeRepair()).isEqualTo(height > 7 ? 0 : 1);
     }
 
@@ -310,7 +317,7 @@ class LockConflictsTest extends ScriptedVoters {
     }
 
     private void contest() {
-        assertThat(approvedAfter(rival)).containsExactly(rival.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(conflicting.txid());
         handOver(List.of(payment));
     }
 

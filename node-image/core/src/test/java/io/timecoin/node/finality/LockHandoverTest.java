@@ -91,7 +91,7 @@ class LockHandoverTest {
     }
 
     @Test
-    void statementsReplaceTheReportsAndRivalSpendsFreezeTheirCoin() {
+    void statementsReplaceTheReportsAndConflictingSpendsFreezeTheirCoin() {
         Transaction single = world.payments(1).getFirst();
         List<Transaction> stated = List.of(single, world.payment(), world.secondPayment());
         begin(List.of(0, 1));

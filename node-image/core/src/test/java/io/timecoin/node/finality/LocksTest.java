@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Masternode 0 approves a payment only after it has locked its inputs, and never a rival. */
+/** Masternode 0 approves a payment only after it has locked its inputs, and never a conflicting one. */
 class LocksTest extends ScriptedVoters {
     private final Transaction payment = world.payment();
-    private final Transaction rival = world.secondPayment();
+    private final Transaction conflicting = world.secondPayment();
 
     @Test
     void theLockIsWrittenOnceAndBeforeTheApproval() {
@@ -39,9 +39,9 @@ class LocksTest extends ScriptedVoters {
                 .containsInstanceOf(UtxoState.Locked.class);
         assertThat(node.contents().known(payment.txid()).map(MempoolView.Known::transaction))
                 .contains(payment);
-        assertThat(approvedAfter(rival)).isEmpty();
-        assertThat(mempool()).containsExactly(rival);
-        assertThat(holderOfInput(rival)).contains(payment.txid());
+        assertThat(approvedAfter(conflicting)).isEmpty();
+        assertThat(mempool()).containsExactly(conflicting);
+        assertThat(holderOfInput(conflicting)).contains(payment.txid());
     }
 
     @Test
@@ -52,18 +52,18 @@ class LocksTest extends ScriptedVoters {
                 .doesNotHaveAnyElementsOfTypes(
                         FinalityEffect.Notify.class, FinalityEffect.Relay.class);
 
-        assertThat(approvedAfter(rival)).containsExactly(payment.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(payment.txid());
     }
 
     @Test
-    void aRivalThatOthersHaveCertifiedIsFinalButNeverApproved() {
+    void aConflictingSpendThatOthersHaveCertifiedIsFinalButNeverApproved() {
         assertThat(approvedAfter(payment)).containsExactly(payment.txid());
 
-        show(rival, 0);
+        show(conflicting, 0);
 
-        assertThat(includable()).containsExactly(rival);
-        assertThat(mempool()).containsExactly(rival);
-        assertThat(holderOfInput(rival)).contains(payment.txid());
+        assertThat(includable()).containsExactly(conflicting);
+        assertThat(mempool()).containsExactly(conflicting);
+        assertThat(holderOfInput(conflicting)).contains(payment.txid());
         assertThat(node.newestApprovals()).isEmpty();
     }
 

@@ -72,7 +72,7 @@ class MempoolCleanerTest {
                 .containsExactly(child);
     }
 
-    /** The commit has deleted the locks, among them perhaps one for a rival that this key has approved. */
+    /** The commit has deleted the locks, among them perhaps one for a conflicting spend that this key has approved. */
     @Test
     void whatIsLeftIsNotApprovedAgain() {
         assertThat(finality.newestApprovals()).isNotEmpty();
@@ -83,7 +83,7 @@ class MempoolCleanerTest {
     }
 
     @Test
-    void aRivalOfWhatIsLeftIsRefused() {
+    void aSpendThatConflictsWithWhatIsLeftIsRefused() {
         commit();
 
         assertThat(step(new FinalityEvent.Submitted(1, node.secondPayment())))

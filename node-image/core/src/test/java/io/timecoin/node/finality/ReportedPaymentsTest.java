@@ -74,8 +74,8 @@ class ReportedPaymentsTest extends ScriptedVoters {
     @ValueSource(booleans = {false, true})
     void aLaggingVoterLocksAReportedPaymentWhenTheBlockWithItsParentComes(boolean restarts) {
         Transaction parent = world.payment();
-        Transaction rival = world.payments(1).getFirst();
-        Transaction reported = join(new OutPoint(parent.txid(), 0), rival);
+        Transaction conflicting = world.payments(1).getFirst();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), conflicting);
         handOver(List.of(reported));
 
         FinalityEvent block = world.commit(NOW, parent);
@@ -84,17 +84,17 @@ class ReportedPaymentsTest extends ScriptedVoters {
         }
         take(restarts ? new FinalityEvent.Started() : block);
 
-        assertThat(approvedAfter(rival)).containsExactly(reported.txid());
+        assertThat(approvedAfter(conflicting)).containsExactly(reported.txid());
     }
 
     @Test
     void noSpendOfANewlyFinalCoinIsApprovedBeforeTheReportedOneIsChecked() {
         Transaction parent = world.payment();
         Transaction reported = world.paymentAfter(parent);
-        Transaction rival = world.signed(reported.spends(), 1, OneApprover.COIN / 2);
+        Transaction conflicting = world.signed(reported.spends(), 1, OneApprover.COIN / 2);
         handOver(List.of(reported));
         take(new FinalityEvent.Gossiped(parent, false));
-        take(new FinalityEvent.Gossiped(rival, false));
+        take(new FinalityEvent.Gossiped(conflicting, false));
 
         world.approvals(parent, 4)
                 .forEach(batch -> world.store(node.step(new FinalityEvent.Approved(batch), NOW)));
@@ -140,18 +140,19 @@ class ReportedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void anUncheckedPaymentReplacesNoLockAndIsLoggedWithItsRival() {
+    void anUncheckedPaymentReplacesNoLockAndIsLoggedWithTheConflictingSpend() {
         Transaction payment = world.payment();
-        Transaction rival = world.secondPayment();
-        world.disk.saveLocks(rival, 1);
+        Transaction conflicting = world.secondPayment();
+        world.disk.saveLocks(conflicting, 1);
         leaveUnchecked(payment);
 
         List<FinalityEffect> effects = take(new FinalityEvent.Started());
 
         assertThat(effects)
-                .containsOnlyOnce(new FinalityEffect.LateConflict(payment.txid(), rival.txid()));
+                .containsOnlyOnce(
+                        new FinalityEffect.LateConflict(payment.txid(), conflicting.txid()));
         assertThat(world.disk.lock(payment.spends().getFirst()).orElseThrow().txid())
-                .isEqualTo(rival.txid());
+                .isEqualTo(conflicting.txid());
         assertThat(approvedAfter(payment)).doesNotContain(payment.txid());
     }
 
@@ -173,7 +174,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void ofTwoUncheckedRivalsNeitherIsApproved() {
+    void ofTwoUncheckedConflictingSpendsNeitherIsApproved() {
         leaveUnchecked(world.payment(), world.secondPayment());
 
         take(new FinalityEvent.Started());
@@ -182,7 +183,7 @@ class ReportedPaymentsTest extends ScriptedVoters {
     }
 
     @Test
-    void ofTwoRivalsThatWaitForTheSameParentNeitherIsApproved() {
+    void ofTwoConflictingSpendsThatWaitForTheSameParentNeitherIsApproved() {
         Transaction parent = world.payment();
         Transaction child = world.paymentAfter(parent);
         handOver(List.of(child, world.signed(child.spends(), 1, OneApprover.COIN / 2)));
@@ -441,8 +442,8 @@ class ReportedPaymentsTest extends ScriptedVoters {
     @Test
     void aPaymentThatWaitsForAParentIsTakenOverOnceThisNodeHasLockedThatParent() {
         Transaction parent = world.payment();
-        Transaction rival = world.payments(1).getFirst();
-        Transaction reported = join(new OutPoint(parent.txid(), 0), rival);
+        Transaction conflicting = world.payments(1).getFirst();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), conflicting);
         report(REPORTER, List.of(reported));
         restart();
         assertThat(world.disk.reportedPayments().map(ReportedPayment::awaited))
@@ -451,12 +452,12 @@ class ReportedPaymentsTest extends ScriptedVoters {
 
         handOver(List.of(parent, reported));
 
-        assertThat(holderOfInput(rival)).contains(reported.txid());
-        assertThat(approvedAfter(rival)).doesNotContain(rival.txid());
+        assertThat(holderOfInput(conflicting)).contains(reported.txid());
+        assertThat(approvedAfter(conflicting)).doesNotContain(conflicting.txid());
     }
 
     @Test
-    void aPaymentThatWaitsForAnOwnLockWithAFinalRivalFreezesNothing() {
+    void aPaymentThatWaitsForAnOwnLockWithAFinalConflictFreezesNothing() {
         Transaction loser = world.payment();
         Transaction other = world.payments(1).getFirst();
         report(REPORTER, List.of(join(new OutPoint(loser.txid(), 0), other)));
@@ -472,17 +473,17 @@ class ReportedPaymentsTest extends ScriptedVoters {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void anUncheckedPaymentThatWasLockedSinceKeepsItsLockWhicheverIsCheckedFirst(int index) {
-        Transaction[] rivals = {world.payment(), world.secondPayment()};
-        world.disk.saveLocks(rivals[index], 1);
-        leaveUnchecked(rivals);
+        Transaction[] conflicts = {world.payment(), world.secondPayment()};
+        world.disk.saveLocks(conflicts[index], 1);
+        leaveUnchecked(conflicts);
 
         take(new FinalityEvent.Started());
 
-        assertThat(holderOfInput(rivals[index])).contains(rivals[index].txid());
+        assertThat(holderOfInput(conflicts[index])).contains(conflicts[index].txid());
     }
 
     @Test
-    void twoUncheckedRivalsContestTheirOutputAlsoInDifferentSlices() {
+    void twoUncheckedConflictingSpendsContestTheirOutputAlsoInDifferentSlices() {
         leaveUnchecked(world.payment(), world.secondPayment());
         node = world.restarted(new Slices(1, 1, 1, 1, 1, 1, 1));
 

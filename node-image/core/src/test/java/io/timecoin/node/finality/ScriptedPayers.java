@@ -84,7 +84,7 @@ abstract class ScriptedPayers extends ScriptedVoters {
     }
 
     /** Returns another spend of the first coin of an {@link #ordinary} or {@link #cheap} payment. */
-    Transaction rivalOf(Transaction payment) {
+    Transaction conflictingWith(Transaction payment) {
         return world.signed(payment.spends(), 1, STAKE / 2);
     }
 

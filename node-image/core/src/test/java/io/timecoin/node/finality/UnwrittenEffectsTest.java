@@ -37,8 +37,8 @@ class UnwrittenEffectsTest {
     @Test
     void theTakeoverSeesAPaymentThatArrivesInTheTickThatCompletesTheReports() {
         Transaction payment = world.payment();
-        Transaction rival = world.secondPayment();
-        tick(new FinalityEvent.Submitted(0, rival), APPROVE);
+        Transaction conflicting = world.secondPayment();
+        tick(new FinalityEvent.Submitted(0, conflicting), APPROVE);
         world.beginSet(5);
         tick(world.commit(NOW), world.report(1, 0, false));
         tick(world.report(3, List.of(payment)).getFirst());
@@ -47,8 +47,8 @@ class UnwrittenEffectsTest {
                 tick(new FinalityEvent.Gossiped(payment, false), TAKEOVER, APPROVE);
 
         assertThat(node.hasTakenOver()).isTrue();
-        assertThat(effects).noneMatch(approves(rival));
-        assertThat(node.lockedTransactions()).containsExactlyInAnyOrder(payment, rival);
+        assertThat(effects).noneMatch(approves(conflicting));
+        assertThat(node.lockedTransactions()).containsExactlyInAnyOrder(payment, conflicting);
         assertThat(world.disk.reportedPayments()).isEmpty();
     }
 

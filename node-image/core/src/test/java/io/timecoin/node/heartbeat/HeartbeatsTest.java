@@ -233,11 +233,11 @@ class HeartbeatsTest {
         Heartbeats witness = of(1, 5);
         Heartbeat heartbeat = new Heartbeat("gold-0", 7, now.getEpochSecond(), key(0));
         Heartbeat otherName = new Heartbeat("gold-2", 7, now.getEpochSecond(), key(0));
-        Heartbeat stranger = new Heartbeat("gold-9", 7, now.getEpochSecond(), key(9));
+        Heartbeat unregistered = new Heartbeat("gold-9", 7, now.getEpochSecond(), key(9));
 
         assertThat(witness.received(key(0), signed(heartbeat, signer(2)), now)).isEmpty();
         assertThat(witness.received(key(0), signed(otherName, signer(0)), now)).isEmpty();
-        assertThat(witness.received(key(9), signed(stranger, signer(9)), now)).isEmpty();
+        assertThat(witness.received(key(9), signed(unregistered, signer(9)), now)).isEmpty();
         assertThat(witness.received(key(0), signed(heartbeat, signer(0)), now)).isPresent();
     }
 

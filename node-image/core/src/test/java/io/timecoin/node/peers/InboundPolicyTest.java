@@ -90,11 +90,11 @@ class InboundPolicyTest {
     }
 
     @Test
-    void byDefaultOneAddressHoldsEightStrangersAndSixtyFourHandshakes() {
+    void byDefaultOneAddressHoldsEightUnknownPeersAndSixtyFourHandshakes() {
         for (int i = 1; i <= 9; i++) {
             ConnectionId id =
                     actors.dialIn(table, actors.node("stranger-" + i, 1), "10.0.0.1:" + i);
-            assertThat(table.closed(id).isPresent()).as("stranger %d", i).isEqualTo(i == 9);
+            assertThat(table.closed(id).isPresent()).as("unknown peer %d", i).isEqualTo(i == 9);
         }
         for (int i = 1; i <= 65; i++) {
             assertThat(table.closed(table.accept("10.0.0.2:" + i)).isPresent())
@@ -124,12 +124,12 @@ class InboundPolicyTest {
     }
 
     @Test
-    void strangersLeaveTheSlotsOfMasternodesFree() {
+    void unknownPeersLeaveTheSlotsOfMasternodesFree() {
         RunningTable small = table(new Slots(5, 5, 5));
-        ConnectionId first = stranger(small, 1);
-        ConnectionId second = stranger(small, 2);
+        ConnectionId first = unknownPeer(small, 1);
+        ConnectionId second = unknownPeer(small, 2);
 
-        ConnectionId third = stranger(small, 3);
+        ConnectionId third = unknownPeer(small, 3);
         ConnectionId member = actors.dialIn(small, actors.lowest);
 
         assertThat(small.closed(third)).contains(CloseReason.NO_SLOT);
@@ -138,7 +138,7 @@ class InboundPolicyTest {
     }
 
     @Test
-    void oneAddressHoldsFewConnectionsOfStrangersButAnyOfMasternodes() {
+    void oneAddressHoldsFewConnectionsOfUnknownPeersButAnyOfMasternodes() {
         RunningTable small = table(new Slots(100, 5, 1));
         actors.dialIn(small, actors.node("stranger-1", 1), "10.0.0.1:50001");
 
@@ -200,7 +200,7 @@ class InboundPolicyTest {
         }
     }
 
-    private ConnectionId stranger(RunningTable small, int number) {
+    private ConnectionId unknownPeer(RunningTable small, int number) {
         return actors.dialIn(
                 small, actors.node("stranger-" + number, 1), "10.0.0." + number + ":50000");
     }

@@ -21,7 +21,7 @@ class KnownPeersTest {
     private final LocalNode follower = actors.node("follower", 1);
 
     @Test
-    void gossipAndWhatAStrangerSaysOfItselfAreNotSaved() {
+    void gossipAndWhatAnUnknownPeerSaysOfItselfAreNotSaved() {
         table.receive(actors.dialIn(table, follower), new PeersResponse(List.of("10.0.0.1:24100")));
 
         assertThat(table.all(SaveAddresses.class)).isEmpty();
@@ -105,7 +105,7 @@ class KnownPeersTest {
     }
 
     @Test
-    void strangersDisplaceOnlyEachOther() {
+    void unknownPeersDisplaceOnlyEachOther() {
         table.step(new PeerEvent.AddressesLoaded(List.of(known(actors.middle), known(follower))));
         table.lose(actors.dialIn(table, actors.highest));
 

@@ -277,15 +277,15 @@ class RecoveryTrackerTest {
     @Test
     void aSurvivorWhoseBlocksWereResetWaitsForItsRecoveryUnlessItsOwnerNamesAnother() {
         RecoveryId own = record(first.declare(2), second.declare(2)).plan(genesis, keys).id();
-        RecoveryId rival = record(first.declare(1)).plan(genesis, keys).id();
+        RecoveryId competing = record(first.declare(1)).plan(genesis, keys).id();
         first.stored = new RecoveryState(Optional.empty(), Optional.empty(), List.of(own));
         RecoveryTracker node = first.node();
 
         node.configure(List.of());
         assertThat(node.awaited()).contains(own);
 
-        node.configure(List.of(rival));
-        assertThat(node.awaited()).contains(rival);
+        node.configure(List.of(competing));
+        assertThat(node.awaited()).contains(competing);
         assertThat(node.accepts(own)).isFalse();
 
         first.node().withdraw();

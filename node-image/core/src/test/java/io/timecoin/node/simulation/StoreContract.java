@@ -161,13 +161,13 @@ public abstract class StoreContract<S> {
     }
 
     @Test
-    void aCommitDeletesTheLockAndThePaymentOfARivalButNotItsOtherLocks() {
+    void aCommitDeletesTheLockAndThePaymentOfAConflictingSpendButNotItsOtherLocks() {
         S store = create();
         FinalityStore finality = start(store).finality();
         Transaction loser = writes.payment();
         writes.lock(loser);
         commitEmpty(store, OLD);
-        writes.commit(List.of(writes.rival(loser)));
+        writes.commit(List.of(writes.conflictingWith(loser)));
 
         flush(store);
 
@@ -187,7 +187,7 @@ public abstract class StoreContract<S> {
         writes.certify(undecided);
         writes.lock(contested);
         writes.add(new Write.Contest(contested.spends().getFirst(), 1));
-        writes.commit(List.of(writes.rival(contested)));
+        writes.commit(List.of(writes.conflictingWith(contested)));
         commitEmpty(store, OLD);
 
         pruneBelow(store, Long.MAX_VALUE);
@@ -244,7 +244,7 @@ public abstract class StoreContract<S> {
     void aPrunedPaymentIsKnownOnlyWhileItHasAnUnspentOutput() {
         S store = create();
         FinalityStore finality = start(store).finality();
-        Transaction parent = writes.rival(writes.payment());
+        Transaction parent = writes.conflictingWith(writes.payment());
         Transaction child = writes.spending(List.of(new OutPoint(parent.txid(), 0)));
         writes.certify(parent);
         writes.commit(List.of(parent));
@@ -477,7 +477,7 @@ public abstract class StoreContract<S> {
         S store = create();
         FinalityStore finality = start(store).finality();
         Transaction locked = writes.payment();
-        Transaction winner = writes.rival(locked);
+        Transaction winner = writes.conflictingWith(locked);
         writes.lock(locked);
         writes.add(new Write.SavePayment(winner));
         commitEmpty(store, OLD);

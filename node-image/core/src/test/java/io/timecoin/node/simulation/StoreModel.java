@@ -208,7 +208,7 @@ final class StoreModel {
         assertThat(found.blocks().lowest()).isOne();
     }
 
-    /** A payment that had lost its lock to a rival or a contest may stay after a block has spent that input. The order is open. */
+    /** A payment that had lost its lock to a conflicting spend or a contest may stay after a block has spent that input. The order is open. */
     private void assertPending(FinalityStore store) {
         List<Transaction> stored = store.pending().toList();
         Set<Transaction> required =

@@ -114,8 +114,8 @@ final class StoreWrites {
                             .toList()
                             .forEach(this::lock);
             case 2 -> some(4).forEach(this::certify);
-            case 3 -> some(6).stream().map(this::rival).forEach(this::lock);
-            case 4 -> some(6).forEach(this::rival);
+            case 3 -> some(6).stream().map(this::conflictingWith).forEach(this::lock);
+            case 4 -> some(6).forEach(this::conflictingWith);
             case 5 ->
                     some(8).forEach(payment ->
                             add(new Write.Contest(payment.spends().getLast(), number())));
@@ -124,8 +124,8 @@ final class StoreWrites {
             case 8 -> add(randomValue());
             case 9 ->
                     some(6).stream()
-                            .map(this::rival)
-                            .forEach(rival -> add(new Write.SavePayment(rival)));
+                            .map(this::conflictingWith)
+                            .forEach(conflicting -> add(new Write.SavePayment(conflicting)));
             default -> commit(includable(some(3)));
         }
     }
@@ -146,7 +146,7 @@ final class StoreWrites {
     }
 
     /** Returns another spend of the payment's first input. */
-    Transaction rival(Transaction payment) {
+    Transaction conflictingWith(Transaction payment) {
         return spending(List.of(payment.spends().getFirst()));
     }
 

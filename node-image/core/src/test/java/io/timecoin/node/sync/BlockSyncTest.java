@@ -42,12 +42,12 @@ class BlockSyncTest extends SyncFixture {
     }
 
     @Test
-    void aVoterThatHasHeardAQuorumTakesNoTargetFromAStranger() {
-        ConnectionId stranger = new ConnectionId(3);
+    void aVoterThatHasHeardAQuorumTakesNoTargetFromAnUnknownPeer() {
+        ConnectionId unknownPeer = new ConnectionId(3);
         connectBothAt(0);
-        sync.peerReady(stranger, NodeId.fromHex("03".repeat(NodeId.LENGTH)), false);
+        sync.peerReady(unknownPeer, NodeId.fromHex("03".repeat(NodeId.LENGTH)), false);
 
-        sync.proved(stranger, 500);
+        sync.proved(unknownPeer, 500);
 
         assertThat(sync.isBehind()).isFalse();
     }

@@ -58,7 +58,7 @@ public final class SocketMetrics {
         limit(metrics, "inbound_per_address", sockets.maxInboundPerAddress());
         limit(metrics, "inbound_ready", peers.slots().inbound());
         limit(metrics, "unproven_per_address", peers.slots().unprovenPerAddress());
-        limit(metrics, "strangers_per_address", peers.slots().strangersPerAddress());
+        limit(metrics, "strangers_per_address", peers.slots().unknownPeersPerAddress());
         limit(metrics, "faults_until_ban", peers.bans().faults());
         limit(metrics, "known_addresses", peers.candidates().maxKnown());
         limit(metrics, "queued_bytes_per_peer", sockets.maxQueuedBytes());

@@ -78,20 +78,22 @@ final class RestoredPayments {
         return spend -> ledger.find(spend).or(() -> Optional.ofNullable(unconfirmed.get(spend)));
     }
 
-    /** Returns the output's new lock, or empty if a final rival keeps it. */
+    /** Returns the output's new lock, or empty if a final conflicting spend keeps it. */
     private Optional<OutputLock> lockAfter(VerifiedItem.Pending pending, OutPoint spend) {
         OutputLock taken = new OutputLock(pending.payment().txid(), lockedAt);
-        Optional<Hash> rival =
+        Optional<Hash> conflicting =
                 ledger.lock(spend).map(OutputLock::txid).filter(txid -> !txid.equals(taken.txid()));
-        if (rival.isEmpty()) {
+        if (conflicting.isEmpty()) {
             return Optional.of(taken);
         }
-        Optional<Long> rivalsSet =
-                ledger.standaloneCertificate(rival.get()).map(FinalityCertificate::set);
-        if (pending.certificate().filter(one -> one.set() > rivalsSet.orElse(-1L)).isPresent()) {
+        Optional<Long> conflictingSet =
+                ledger.standaloneCertificate(conflicting.get()).map(FinalityCertificate::set);
+        if (pending.certificate()
+                .filter(one -> one.set() > conflictingSet.orElse(-1L))
+                .isPresent()) {
             return Optional.of(taken);
         }
-        return rivalsSet.isPresent()
+        return conflictingSet.isPresent()
                 ? Optional.empty()
                 : Optional.of(OutputLock.contested(spend, lockedAt));
     }

@@ -115,7 +115,7 @@ public final class SigningState {
 
     /**
      * Adds it to a restored backup. The key's locks replace the backup's, so a lock handover counts as complete only if both
-     * stores had completed it: otherwise the key would approve a spend that it had locked before its rival became final.
+     * stores had completed it: otherwise the key would approve a spend that it had locked before a conflicting one became final.
      */
     void putIntoBackup(RowReader backup, RowWriter writes) {
         put(writes);

@@ -55,16 +55,16 @@ class PaymentBatchTest {
         for (int vout = 0; vout < split.outputs().size(); vout++) {
             payments.add(pay(new OutPoint(split.txid(), vout), share / 2, 1));
         }
-        int rival = 2;
-        payments.add(rival, pay(new OutPoint(split.txid(), 0), share / 3, 1));
+        int conflicting = 2;
+        payments.add(conflicting, pay(new OutPoint(split.txid(), 0), share / 3, 1));
 
         try (RpcSocket socket = RpcSocket.open(node.access(), _ -> {})) {
             List<CompletableFuture<Hash>> answers =
                     socket.sendAll(payments.stream().map(Calls::send).toList());
 
-            assertThatThrownBy(answers.get(rival)::join).hasMessageContaining("came first");
+            assertThatThrownBy(answers.get(conflicting)::join).hasMessageContaining("came first");
             for (int i = 0; i < PAYMENTS; i++) {
-                if (i != rival) {
+                if (i != conflicting) {
                     assertThat(answers.get(i).join()).isEqualTo(payments.get(i).txid());
                 }
             }

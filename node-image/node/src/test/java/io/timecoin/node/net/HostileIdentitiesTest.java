@@ -113,7 +113,7 @@ class HostileIdentitiesTest {
     }
 
     @Test
-    void aBannedAddressKeepsStrangersOutAndLetsAMemberIn() throws Exception {
+    void aBannedAddressKeepsUnknownPeersOutAndLetsAMemberIn() throws Exception {
         for (int i = 0; i < PeerSettings.defaults().bans().faults(); i++) {
             RawPeer bad = peer(member, i);
             bad.say(GARBAGE);

@@ -200,7 +200,7 @@ class HostileSocketsTest {
     }
 
     @Test
-    void strangersOfOneAddressAreEightAtMost() throws Exception {
+    void unknownPeersOfOneAddressAreEightAtMost() throws Exception {
         List<Socket> flood = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
             Socket peer = dial(patient);

@@ -120,7 +120,7 @@ class JournalTest {
                                 lock(payments.pay(1 + random.nextInt(30)), random.nextInt(99)));
                 case 2 -> batch.addAll(certify(some(random, 2)));
                 case 3 -> batch.addAll(contest(some(random, 20)));
-                case 4 -> batch.addAll(lockRivals());
+                case 4 -> batch.addAll(lockConflicts());
                 default -> batch.add(commit(some(random, 3)));
             }
         }
@@ -141,7 +141,7 @@ class JournalTest {
     }
 
     /** Locks two coins for a transaction, and creates a conflicting one that may spend one of them in a block. */
-    private List<Write> lockRivals() {
+    private List<Write> lockConflicts() {
         Utxo shared = payments.coin();
         Transaction loser = payments.spend(List.of(shared, payments.coin()), 1);
         Transaction winner = payments.spend(List.of(shared), 1);

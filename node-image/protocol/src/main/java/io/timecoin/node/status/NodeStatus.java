@@ -501,7 +501,7 @@ public record NodeStatus(
         public static final Handshakes NONE = new Handshakes(0, 0, 0, 0, 0, 0);
 
         /**
-         * Creates counters without failures that strangers caused.
+         * Creates counters without failures that unknown peers caused.
          *
          * @deprecated Kept for callers of an earlier release. Use the constructor with all components.
          */

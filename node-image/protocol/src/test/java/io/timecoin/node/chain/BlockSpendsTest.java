@@ -132,14 +132,14 @@ class BlockSpendsTest {
         Transaction parent = spend(alice, coin.outpoint(), 9_000_000);
         IntFunction<Transaction> child =
                 vout -> spend(alice, new OutPoint(parent.txid(), vout), 8_000_000);
-        Transaction rival = spend(alice, new OutPoint(parent.txid(), 0), 7_000_000);
+        Transaction conflicting = spend(alice, new OutPoint(parent.txid(), 0), 7_000_000);
 
         for (List<Transaction> spends :
                 List.of(
                         List.of(parent, child.apply(1)),
                         List.of(parent, child.apply(-1)),
                         List.of(child.apply(0), parent),
-                        List.of(parent, child.apply(0), rival),
+                        List.of(parent, child.apply(0), conflicting),
                         List.of(parent, parent))) {
             assertThat(((Invalid) check(blockOf(spends, 2_000_000), only(coin))).sentence())
                     .contains("UNKNOWN_INPUT");

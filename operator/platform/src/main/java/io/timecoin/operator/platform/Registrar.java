@@ -217,7 +217,7 @@ public final class Registrar {
         Optional<Hash> earlier = locked(masternode, cold).map(coin -> coin.outpoint().txid());
         if (earlier.isEmpty()
                 || annotations.getOrDefault(REPLACE_COLLATERAL, "").contains(earlier.get().toHex())
-                || hasRival(last(masternode).orElseThrow())) {
+                || hasConflict(last(masternode).orElseThrow())) {
             return;
         }
         throw new RefusedException(
@@ -281,11 +281,11 @@ public final class Registrar {
                 return true;
             }
         }
-        return hasRival(transaction);
+        return hasConflict(transaction);
     }
 
     /** Whether another transaction has spent an input. An unknown input proves nothing: the node may have pruned it. */
-    private boolean hasRival(Transaction transaction) throws RpcException, InterruptedException {
+    private boolean hasConflict(Transaction transaction) throws RpcException, InterruptedException {
         for (OutPoint input : transaction.spends()) {
             if (node.find(Calls.outputState(input))
                     .flatMap(OutputState::finalSpender)

@@ -59,7 +59,7 @@ public final class MempoolAdmission {
                     Rule.unlessFinal(CLIENT::equals, _ -> checkBacklog()),
                     Rule.unlessFinal(PaymentSource::isEntry, _ -> checkLateBlock()),
                     Rule.always(this::checkForm),
-                    Rule.always(this::checkRivals),
+                    Rule.always(this::checkConflicts),
                     Rule.unlessFinal(PaymentSource::isGossip, this::checkLocks),
                     Rule.unlessFinal(not(STORE::equals), this::checkAncestors),
                     Rule.always(this::checkInputs),
@@ -121,18 +121,19 @@ public final class MempoolAdmission {
     }
 
     /** The first transaction seen wins, but an orphan is unchecked, so it yields to a payment whose inputs are all known. */
-    private Optional<Refused> checkRivals(Candidate candidate) {
-        List<PendingTransaction> rivals =
+    private Optional<Refused> checkConflicts(Candidate candidate) {
+        List<PendingTransaction> conflicts =
                 mempool.conflicts(candidate.pending().txid(), candidate.transaction().spends());
-        return rivals.isEmpty()
-                        || (rivals.stream().allMatch(this::isReplaceable)
+        return conflicts.isEmpty()
+                        || (conflicts.stream().allMatch(this::isReplaceable)
                                 && !outputs.hasUnknownInput(candidate.transaction()))
                 ? Optional.empty()
-                : conflict(rivals.getFirst().txid() + " spends one of its inputs and came first");
+                : conflict(
+                        conflicts.getFirst().txid() + " spends one of its inputs and came first");
     }
 
-    private boolean isReplaceable(PendingTransaction rival) {
-        return orphans.contains(rival) && !rival.isFinal() && !rival.isLocked();
+    private boolean isReplaceable(PendingTransaction conflicting) {
+        return orphans.contains(conflicting) && !conflicting.isFinal() && !conflicting.isLocked();
     }
 
     /**

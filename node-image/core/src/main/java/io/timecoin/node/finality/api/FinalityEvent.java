@@ -43,7 +43,7 @@ public sealed interface FinalityEvent {
      *
      * @param set number of the set that the recovery began
      * @param locked the transactions of all statements
-     * @param certificates those of any set that the statements hold; they decide between rival spends
+     * @param certificates those of any set that the statements hold; they decide between conflicting spends
      */
     record Recovered(long set, List<Transaction> locked, List<FinalityCertificate> certificates)
             implements FinalityEvent {

@@ -46,18 +46,19 @@ public final class DoubleApprovalDetector {
         if (approvals.isEmpty()) {
             return;
         }
-        for (PendingTransaction rival : mempool.conflicts(txid, transaction.spends())) {
-            Optional<FinalityCertificate> certificate = store.certificate(rival.txid());
+        for (PendingTransaction conflicting : mempool.conflicts(txid, transaction.spends())) {
+            Optional<FinalityCertificate> certificate = store.certificate(conflicting.txid());
             for (ApprovalBatch.Entry entry : approvals) {
                 PublicKey voter = entry.batch().voter();
                 long set = entry.batch().set();
-                rival.approvalOf(voter)
+                conflicting
+                        .approvalOf(voter)
                         .or(() ->
                                 certificate
                                         .filter(kept -> kept.set() == set)
                                         .flatMap(kept -> approvalOf(voter, kept)))
                         .filter(_ -> convicted.add(voter))
-                        .ifPresent(first -> reportEvidence(rival, first, transaction, entry));
+                        .ifPresent(first -> reportEvidence(conflicting, first, transaction, entry));
             }
         }
     }
@@ -74,13 +75,13 @@ public final class DoubleApprovalDetector {
     }
 
     private void reportEvidence(
-            PendingTransaction rival,
+            PendingTransaction conflicting,
             Approval first,
             Transaction transaction,
             ApprovalBatch.Entry second) {
         OutPoint output =
                 transaction.spends().stream()
-                        .filter(spend -> mempool.spender(spend).equals(Optional.of(rival)))
+                        .filter(spend -> mempool.spender(spend).equals(Optional.of(conflicting)))
                         .findFirst()
                         .orElseThrow();
         long set = second.batch().set();
@@ -89,7 +90,7 @@ public final class DoubleApprovalDetector {
                         new Evidence.TwoApprovals(
                                 first.voter(),
                                 output,
-                                spend(rival.transaction(), set, first),
+                                spend(conflicting.transaction(), set, first),
                                 spend(transaction, set, second.approval()))));
     }
 

@@ -190,14 +190,14 @@ public final class Mempool {
 
     /** Returns the other transactions that spend any of these outputs. */
     public List<PendingTransaction> conflicts(Hash txid, List<OutPoint> spends) {
-        Set<PendingTransaction> rivals = new LinkedHashSet<>();
+        Set<PendingTransaction> conflicts = new LinkedHashSet<>();
         for (OutPoint outpoint : spends) {
-            PendingTransaction rival = spenders.get(outpoint);
-            if (rival != null && !rival.txid().equals(txid)) {
-                rivals.add(rival);
+            PendingTransaction conflicting = spenders.get(outpoint);
+            if (conflicting != null && !conflicting.txid().equals(txid)) {
+                conflicts.add(conflicting);
             }
         }
-        return List.copyOf(rivals);
+        return List.copyOf(conflicts);
     }
 
     /** Returns an output of a certified transaction, which may be spent before it is in a block. */

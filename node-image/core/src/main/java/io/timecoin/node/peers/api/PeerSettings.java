@@ -47,9 +47,9 @@ public record PeerSettings(
      *
      * @param inbound maximum open connections, including those still in their handshake
      * @param unprovenPerAddress maximum handshakes in progress per address
-     * @param strangersPerAddress maximum connections from non-voters per address
+     * @param unknownPeersPerAddress maximum connections from non-voters per address
      */
-    public record Slots(int inbound, int unprovenPerAddress, int strangersPerAddress) {}
+    public record Slots(int inbound, int unprovenPerAddress, int unknownPeersPerAddress) {}
 
     /**
      * The settings for addresses learned from peers.

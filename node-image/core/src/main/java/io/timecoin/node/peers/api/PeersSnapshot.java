@@ -79,7 +79,7 @@ public record PeersSnapshot(
      * @param begun connections opened, in both directions
      * @param completed completed handshakes, including those later found to be duplicates
      * @param failed failed handshakes
-     * @param failedWithStrangers those of the failed ones that were not dials of a peer configured with its node ID
+     * @param failedWithUnknownPeers those of the failed ones that were not dials of a peer configured with its node ID
      * @param refused connections that this node declined, e.g. no free slot, a ban or a self-connection
      * @param duplicates duplicate connections resolved
      * @param connectionsLost ready peers that disconnected, excluding duplicates
@@ -89,7 +89,7 @@ public record PeersSnapshot(
             long begun,
             long completed,
             long failed,
-            long failedWithStrangers,
+            long failedWithUnknownPeers,
             long refused,
             long duplicates,
             long connectionsLost,

@@ -54,7 +54,7 @@ class BlockValidatorTest {
         Block doubleSpend =
                 block(
                         RuleSet.FIRST,
-                        List.of(payments.getFirst(), node.rivalOf(payments.getFirst())));
+                        List.of(payments.getFirst(), node.conflictingWith(payments.getFirst())));
 
         assertThat(verdictsOnceCommitted(block)).hasExactlyElementsOfTypes(Validity.Valid.class);
         assertThat(verdictsOnceCommitted(doubleSpend))

@@ -132,9 +132,10 @@ class FinalityDriverTest {
 
     @Test
     void aContestedOutputBecomesAWrite() {
-        Transaction rival = node.rivalOf(payment);
+        Transaction conflicting = node.conflictingWith(payment);
 
-        node.finality.recovered(new FinalityEvent.Recovered(1, List.of(payment, rival), List.of()));
+        node.finality.recovered(
+                new FinalityEvent.Recovered(1, List.of(payment, conflicting), List.of()));
 
         assertThat(node.step.end()).hasAtLeastOneElementOfType(Write.Contest.class);
     }
@@ -184,11 +185,11 @@ class FinalityDriverTest {
 
     @Test
     void evidenceOfADoubleApprovalBecomesAWrite() {
-        Transaction rival = node.rivalOf(payment);
+        Transaction conflicting = node.conflictingWith(payment);
         node.approve(payment, 4);
-        node.receive(FinalityWire.toWire(node.approval(rival, 1, 4)));
+        node.receive(FinalityWire.toWire(node.approval(conflicting, 1, 4)));
 
-        node.approve(rival);
+        node.approve(conflicting);
 
         assertThat(node.step.end()).hasAtLeastOneElementOfType(Write.SaveEvidence.class);
     }

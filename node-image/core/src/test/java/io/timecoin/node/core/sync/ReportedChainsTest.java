@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 })
 class ReportedChainsTest {
     private static final ConnectionId FIRST = new ConnectionId(1);
-    private static final int STRANGER = UNSEATED + 1;
+    private static final int UNKNOWN_PEER = UNSEATED + 1;
 
     private final int size;
     private final int believed;
@@ -114,7 +114,7 @@ class ReportedChainsTest {
     }
 
     private void assertThreshold(int needed, ChainStatus status, BooleanSupplier isConvinced) {
-        node.hear(STRANGER, status);
+        node.hear(UNKNOWN_PEER, status);
         node.hearFirst(needed - 1, status);
         assertThat(isConvinced.getAsBoolean()).as("one too few").isFalse();
 

@@ -117,7 +117,7 @@ class HandshakeTest {
 
     @Test
     void wrongGenesisIsRefused() {
-        LocalNode stranger =
+        LocalNode unknownPeer =
                 new LocalNode(
                         actors.lowest.signer(),
                         "gold-0",
@@ -128,7 +128,7 @@ class HandshakeTest {
                         List.of(),
                         Optional.empty());
 
-        Handshake handshake = actors.rulesOf(stranger).opening(Bytes.of(new byte[32]));
+        Handshake handshake = actors.rulesOf(unknownPeer).opening(Bytes.of(new byte[32]));
 
         assertThat(reasonAfter(handshake)).isEqualTo(CloseReason.WRONG_GENESIS);
     }
@@ -344,32 +344,32 @@ class HandshakeTest {
     }
 
     @Test
-    void aFailedDialOfAPeerWithAConfiguredIdIsNotAStrangers() {
+    void aFailedDialOfAPeerWithAConfiguredIdDoesNotCountAsAnUnknownPeer() {
         dialer.configure(Actors.configured(actors.highest));
 
         actors.answerDial(dialer, Actors.address(actors.highest), actors.middle);
 
         assertThat(dialer.counters().failed()).isEqualTo(1);
-        assertThat(dialer.counters().failedWithStrangers()).isZero();
+        assertThat(dialer.counters().failedWithUnknownPeers()).isZero();
     }
 
     @Test
-    void aFailedDialOfAnotherAddressIsAStrangers() {
+    void aFailedDialOfAnotherAddressCountsAsAnUnknownPeer() {
         dialer.configure(Actors.configured(actors.highest));
 
         dialer.receiveBadLine(dialer.connected(Actors.address(actors.middle)), LineFault.TOO_LONG);
 
-        assertThat(dialer.counters().failedWithStrangers()).isEqualTo(1);
+        assertThat(dialer.counters().failedWithUnknownPeers()).isEqualTo(1);
     }
 
     @Test
-    void whoeverDialsInAndFailsIsAStrangerWhateverAddressAndIdItShows() {
+    void whoeverDialsInAndFailsIsAnUnknownPeerWhateverAddressAndIdItShows() {
         acceptor.configure(Actors.configured(actors.lowest));
         ConnectionId id = acceptor.accept(Actors.address(actors.lowest).toString());
 
         acceptor.receive(id, actors.rulesOf(actors.lowest).opening(Actors.peerNonce(id)));
         acceptor.receiveBadLine(id, LineFault.TOO_LONG);
 
-        assertThat(acceptor.counters().failedWithStrangers()).isEqualTo(1);
+        assertThat(acceptor.counters().failedWithUnknownPeers()).isEqualTo(1);
     }
 }

@@ -60,7 +60,7 @@ class RefusalsTest {
 
     @Test
     void anAddressOverItsLimitGetsNoRefusal() {
-        for (int i = 0; i < PeerSettings.defaults().slots().strangersPerAddress(); i++) {
+        for (int i = 0; i < PeerSettings.defaults().slots().unknownPeersPerAddress(); i++) {
             actors.dialIn(acceptor, actors.node("follower-" + i, 1), "10.0.0.2:50000");
         }
 

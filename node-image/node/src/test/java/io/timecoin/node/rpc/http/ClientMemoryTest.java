@@ -69,35 +69,35 @@ class ClientMemoryTest {
 
     @Test
     void requestWithoutATokenIsRefusedBeforeItsBodyWhichIsNeverKept() throws Exception {
-        RawClient stranger = connect();
+        RawClient anonymous = connect();
 
-        stranger.send(post("", LARGEST));
-        assertThat(stranger.answer()).startsWith("HTTP/1.1 401");
-        stranger.send(" ".repeat(LARGEST - 1));
+        anonymous.send(post("", LARGEST));
+        assertThat(anonymous.answer()).startsWith("HTTP/1.1 401");
+        anonymous.send(" ".repeat(LARGEST - 1));
         assertThat(server.bufferedBytes()).isZero();
 
-        stranger.send(" " + post(TOKEN, 2) + "ab");
-        assertThat(stranger.answer()).startsWith("HTTP/1.1 200").endsWith("2");
+        anonymous.send(" " + post(TOKEN, 2) + "ab");
+        assertThat(anonymous.answer()).startsWith("HTTP/1.1 200").endsWith("2");
     }
 
     @Test
     void refusedClientMayFinishSendingBeforeItsConnectionCloses() throws Exception {
-        RawClient stranger = connect();
+        RawClient anonymous = connect();
 
-        stranger.send(post("Connection: close\r\n", LARGEST) + " ".repeat(LARGEST));
+        anonymous.send(post("Connection: close\r\n", LARGEST) + " ".repeat(LARGEST));
 
-        assertThat(stranger.answer()).startsWith("HTTP/1.1 401");
-        assertThat(stranger.closedByServer()).isTrue();
+        assertThat(anonymous.answer()).startsWith("HTTP/1.1 401");
+        assertThat(anonymous.closedByServer()).isTrue();
     }
 
     @Test
     void bodyThatNoRouteReadsIsNotKept() throws Exception {
         fillBudgetWithUploads();
-        RawClient stranger = connect();
+        RawClient anonymous = connect();
 
-        stranger.send(post("", LARGEST).replace("POST /", "POST /nowhere") + " ".repeat(LARGEST));
+        anonymous.send(post("", LARGEST).replace("POST /", "POST /nowhere") + " ".repeat(LARGEST));
 
-        assertThat(stranger.answer()).startsWith("HTTP/1.1 404");
+        assertThat(anonymous.answer()).startsWith("HTTP/1.1 404");
     }
 
     @Test

@@ -87,7 +87,7 @@ class OneWrongItemTest {
         ADDED,
         /** A row has the value of another. */
         SWAPPED,
-        /** There is a row of a rival chain, or one that is well formed but unsigned. */
+        /** There is a row of a competing chain, or one that is well formed but unsigned. */
         FOREIGN
     }
 
@@ -317,12 +317,12 @@ class OneWrongItemTest {
             Run run, Path source, Path backup, List<Column> columns, int faultsPerColumn) {
         Map<Column, Map<Bytes, Bytes>> clean = run.restore(source).orElseThrow();
         try (Database database = Database.open(backup.resolve("chain"));
-                Database rival = Database.open(writeRival(run).resolve("chain"))) {
+                Database competing = Database.open(writeCompetingChain(run).resolve("chain"))) {
             List<VerifiedItem> cleanItems = run.verify(database).orElseThrow();
             for (Column column : columns) {
                 List<Database.Row> rows = StoreRows.raw(database, column);
                 List<Database.Row> foreign =
-                        StoreRows.raw(rival, column).stream()
+                        StoreRows.raw(competing, column).stream()
                                 .filter(row -> !rows.contains(row))
                                 .toList();
                 for (int trial = 0; trial < faultsPerColumn; trial++) {
@@ -377,15 +377,17 @@ class OneWrongItemTest {
                 });
     }
 
-    /** The rival has the same genesis, but none of its signatures is by the real voters or owners. */
-    private static Path writeRival(Run run) {
-        SignedChain rival = SignedChain.forged().pay(3).activate(run.rules).seat("thief").pay(6);
-        rival.makeFinal(rival.spend(rival.coin()));
-        rival.add(
+    /** The competing chain has the same genesis, but none of its signatures is by the real voters or owners. */
+    private static Path writeCompetingChain(Run run) {
+        SignedChain competing =
+                SignedChain.forged().pay(3).activate(run.rules).seat("thief").pay(6);
+        competing.makeFinal(competing.spend(competing.coin()));
+        competing.add(
                 new Write.SaveReported(
-                        new ReportedPayment(rival.unsigned(), rival.identity().key(), Hash.ZERO)),
+                        new ReportedPayment(
+                                competing.unsigned(), competing.identity().key(), Hash.ZERO)),
                 new Write.Adopted(9));
-        return rival.writeTo(run.directory.resolve("rival"), 1);
+        return competing.writeTo(run.directory.resolve("competing"), 1);
     }
 
     private static void set(Database database, Column column, Bytes key, Optional<Bytes> value) {
@@ -416,7 +418,7 @@ class OneWrongItemTest {
                 continue;
             }
             if (column == Column.LOCKS && mayShrink.contains(Column.PENDING)) {
-                // A payment whose rival is gone holds the coin.
+                // A payment holds the coin although the spend that it conflicts with is gone.
                 assertThat(expected.keySet()).as("%s: %s", what, column).containsAll(rows.keySet());
             } else if (mayShrink.contains(column)) {
                 assertThat(rows.entrySet())

@@ -253,7 +253,7 @@ class VerifiedRestoreTest {
     }
 
     @Test
-    void noCoinIsLockedForAStrangerOrWithoutAPayment() {
+    void noCoinIsLockedForAThiefOrWithoutAPayment() {
         Utxo stolen = chain.coin();
         Utxo frozen = chain.coin();
         chain.add(

@@ -119,8 +119,8 @@ public record RecoveryPlan(
             }
         }
         return spenders.values().stream()
-                .filter(rivals ->
-                        rivals.size() > 1 && rivals.stream().noneMatch(Statement.Locked::isFinal))
+                .filter(spends ->
+                        spends.size() > 1 && spends.stream().noneMatch(Statement.Locked::isFinal))
                 .flatMap(List::stream)
                 .map(lock -> lock.transaction().txid())
                 .distinct()

@@ -31,7 +31,7 @@ class FinalityVerifierTest {
     private static final List<Signer> VOTERS =
             Stream.of("a", "b", "c", "d").map(TestKeys::signer).toList();
     private static final Signer VOTER = VOTERS.getFirst();
-    private static final Signer STRANGER = TestKeys.signer("stranger");
+    private static final Signer OUTSIDER = TestKeys.signer("stranger");
     private static final FinalityVerifier VERIFIER =
             new FinalityVerifier(
                     CHAIN,
@@ -50,7 +50,7 @@ class FinalityVerifierTest {
     @Test
     void aBatchCountsOnlyFromAVoterOfItsOwnSetAndChain() {
         assertThat(VERIFIER.faultOf(batch(VOTER))).isEmpty();
-        assertThat(VERIFIER.faultOf(batch(STRANGER))).isPresent();
+        assertThat(VERIFIER.faultOf(batch(OUTSIDER))).isPresent();
         assertThat(VERIFIER.faultOf(ApprovalBatch.sign(Hash.ZERO, SET, List.of(TXID), VOTER)))
                 .isPresent();
         assertThat(VERIFIER.faultOf(ApprovalBatch.sign(CHAIN, SET - 1, List.of(TXID), VOTER)))
@@ -80,7 +80,7 @@ class FinalityVerifierTest {
         assertThat(VERIFIER.faultOf(certificate(VOTERS.subList(0, 3)))).isEmpty();
         assertThat(VERIFIER.faultOf(certificate(VOTERS.subList(0, 2)))).isPresent();
         assertThat(VERIFIER.faultOf(certificate(List.of(VOTER, VOTER, VOTERS.get(1))))).isPresent();
-        assertThat(VERIFIER.faultOf(certificate(List.of(VOTER, VOTERS.get(1), STRANGER))))
+        assertThat(VERIFIER.faultOf(certificate(List.of(VOTER, VOTERS.get(1), OUTSIDER))))
                 .isPresent();
     }
 
@@ -88,7 +88,7 @@ class FinalityVerifierTest {
     void aCertificateProvesOnlyItsOwnTransactionAndSet() {
         List<Approval> approvals = certificate(VOTERS).approvals();
 
-        assertThat(VERIFIER.faultOf(new FinalityCertificate(hash("rival"), SET, approvals)))
+        assertThat(VERIFIER.faultOf(new FinalityCertificate(hash("conflicting"), SET, approvals)))
                 .isPresent();
         assertThat(VERIFIER.faultOf(new FinalityCertificate(TXID, SET + 1, approvals))).isPresent();
     }
@@ -147,7 +147,7 @@ class FinalityVerifierTest {
     @Test
     void aLockReportCountsOnlyFromAVoterOfItsOwnSet() {
         assertThat(VERIFIER.faultOf(report(SET, false, VOTER))).isEmpty();
-        assertThat(VERIFIER.faultOf(report(SET, false, STRANGER))).isPresent();
+        assertThat(VERIFIER.faultOf(report(SET, false, OUTSIDER))).isPresent();
         assertThat(VERIFIER.faultOf(report(SET + 1, false, VOTER))).isPresent();
     }
 

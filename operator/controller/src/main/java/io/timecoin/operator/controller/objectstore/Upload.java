@@ -83,11 +83,11 @@ record Upload(ChainFolder folder, LocalBackup backup, Duration abandonedAfter) {
                 folder.backups().stream()
                         .filter(other -> !other.name().equals(made.name()))
                         .toList();
-        Optional<Finished> rival = SecondWriter.find(made, others, folder);
-        if (rival.isPresent()) {
+        Optional<Finished> secondWriter = SecondWriter.find(made, others, folder);
+        if (secondWriter.isPresent()) {
             throw new ObjectStoreException(
                     "two networks write to this prefix, and the other's last backup is %s. Nothing is deleted and a restore needs a folder, until you follow \"Two networks on one prefix\" in docs/backups.md"
-                            .formatted(rival.get().describe()),
+                            .formatted(secondWriter.get().describe()),
                     ObjectStoreException.SHARED_PREFIX);
         }
         return apply(BackupRetention.plan(made, others, keep, abandonedAfter, folder));

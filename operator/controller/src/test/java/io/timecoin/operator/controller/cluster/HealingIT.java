@@ -338,7 +338,7 @@ class HealingIT {
     @Test
     void foreignObjectIsNeverAdopted(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
-            ConfigMap stranger =
+            ConfigMap foreign =
                     new ConfigMapBuilder()
                             .withNewMetadata()
                             .withName("testnet-peers")
@@ -346,7 +346,7 @@ class HealingIT {
                             .endMetadata()
                             .addToData("mine", "yes")
                             .build();
-            cluster.client.resource(stranger).create();
+            cluster.client.resource(foreign).create();
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 

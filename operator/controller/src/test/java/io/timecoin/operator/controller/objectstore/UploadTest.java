@@ -210,9 +210,9 @@ class UploadTest implements BucketContract {
         backups.upload("aXY", 1);
     }
 
-    private void assertShared(String blocks, String rival) {
+    private void assertShared(String blocks, String secondWriter) {
         assertThatThrownBy(() -> backups.upload(blocks, 1))
-                .hasMessageContainingAll("two networks", backups.nameOf(rival))
+                .hasMessageContainingAll("two networks", backups.nameOf(secondWriter))
                 .satisfies(e -> {
                     String message = String.valueOf(e.getMessage());
                     assertThat(NodeError.lastIn(message)).hasValue(message);

@@ -77,7 +77,7 @@ public enum ConditionReason {
     TOO_FEW_SEATS("TooFewSeats"),
     /** One of the last four voters is absent, and keeps its seat until it is replaced. */
     ABSENT_VOTER_SEATED("AbsentVoterSeated"),
-    /** A voter holds so many dead locks that it supports no change of seats. */
+    /** A voter holds so many unresolved locks that it supports no change of seats. */
     SEATS_FROZEN("SeatsFrozen"),
     /** No masternode of the network is registered, as {@code spec.deregistered} asks, and the chain has their locks. */
     DEREGISTERED("Deregistered"),

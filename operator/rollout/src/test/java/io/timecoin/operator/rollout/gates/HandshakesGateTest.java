@@ -71,7 +71,7 @@ class HandshakesGateTest extends GateFixture {
     }
 
     @Test
-    void ignoresHandshakesThatFailedWithStrangers() {
+    void ignoresHandshakesThatFailedWithUnknownPeers() {
         editStatus(
                 "gold-0",
                 status ->
@@ -83,7 +83,7 @@ class HandshakesGateTest extends GateFixture {
     }
 
     @Test
-    void strangersDoNotHideAFailedDialOfAMasternode() {
+    void unknownPeersDoNotHideAFailedDialOfAMasternode() {
         editStatus(
                 "gold-0",
                 status ->

@@ -49,7 +49,7 @@ final class FakeNode {
     long missedSlots;
     Optional<DiskSpace> disk = Optional.empty();
 
-    /** Whether a stranger fails a handshake with it every second. */
+    /** Whether an unknown peer fails a handshake with it every second. */
     boolean isScanned;
 
     /** Whether it has no container while it starts, as a Pod that is replaced. */

@@ -112,9 +112,8 @@ record FakeObserver(
     }
 
     private NodeStatus.Handshakes handshakes(FakeNode node, int completed) {
-        long strangers = node.isScanned ? (long) seconds(node.upAt) : 0;
-        return new NodeStatus.Handshakes(
-                completed + strangers, completed, strangers, 0, 0, strangers);
+        long scans = node.isScanned ? (long) seconds(node.upAt) : 0;
+        return new NodeStatus.Handshakes(completed + scans, completed, scans, 0, 0, scans);
     }
 
     private static NodeStatus withCommit(NodeStatus status, String commit) {

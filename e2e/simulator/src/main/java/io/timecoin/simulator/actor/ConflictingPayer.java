@@ -27,15 +27,15 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Simulates an owner who does all that a key allows: payments with several inputs, chains of them, rivals that overlap in part, rivals
+ * Simulates an owner who does all that a key allows: payments with several inputs, chains of them, conflicting spends that overlap in part, ones
  * long after the first spend, and payments with one wrong input among right ones.
  */
-public final class RivalPayer {
+public final class ConflictingPayer {
     private enum Move {
         PAY,
         CHAIN,
         RACE,
-        LATE_RIVAL,
+        LATE_CONFLICT,
         RESEND,
         WITHHOLD,
         REVEAL,
@@ -61,8 +61,8 @@ public final class RivalPayer {
     private static final int MAX_INPUTS = 3;
     private static final int MAX_PAUSE_MILLIS = 1_200;
 
-    /** Payments whose rivals follow a fault or a quiet stretch. */
-    private static final int LATE_RIVALS = 6;
+    /** Payments whose conflicting spends follow a fault or a quiet stretch. */
+    private static final int LATE_CONFLICTS = 6;
 
     /** What one move spends at most. */
     private static final int RESERVE = 4 * MAX_INPUTS;
@@ -81,7 +81,7 @@ public final class RivalPayer {
     private boolean isPaying;
 
     /** Creates a payer that submits through the spender, which records every transaction. */
-    public RivalPayer(
+    public ConflictingPayer(
             Simulation simulation, VirtualNetwork network, Random random, Spender spender) {
         this.simulation = simulation;
         this.network = network;
@@ -117,10 +117,10 @@ public final class RivalPayer {
         }
     }
 
-    /** Sends every node rivals of earlier payments, which finds a lock that has gone missing. */
-    public void sendLateRivals() {
-        for (int i = 0; i < LATE_RIVALS && !sent.isEmpty(); i++) {
-            move(Move.LATE_RIVAL);
+    /** Sends every node spends that conflict with earlier payments, which finds a lock that has gone missing. */
+    public void sendLateConflicts() {
+        for (int i = 0; i < LATE_CONFLICTS && !sent.isEmpty(); i++) {
+            move(Move.LATE_CONFLICT);
         }
     }
 
@@ -149,9 +149,9 @@ public final class RivalPayer {
             case PAY -> send(sign(with(List.of(fresh.remove()))), List.of(any(network.nodes())));
             case CHAIN -> chain();
             case RACE -> race(sign(with(List.of(fresh.remove()))));
-            case LATE_RIVAL -> {
+            case LATE_CONFLICT -> {
                 simulation.reached(Situation.LATE_RIVAL);
-                send(rivalOf(any(sent)), network.nodes());
+                send(conflictingWith(any(sent)), network.nodes());
             }
             case RESEND -> spender.submit(any(sent), network.nodes());
             case WITHHOLD -> {
@@ -176,12 +176,12 @@ public final class RivalPayer {
 
     /** Gives each node one of several payments that share a coin with the first, before any node can gossip. */
     private void race(Transaction first) {
-        List<Transaction> rivals = new ArrayList<>(List.of(first, rivalOf(first)));
+        List<Transaction> conflicts = new ArrayList<>(List.of(first, conflictingWith(first)));
         if (random.nextBoolean()) {
-            rivals.add(rivalOf(any(rivals)));
+            conflicts.add(conflictingWith(any(conflicts)));
         }
-        sent.addAll(rivals);
-        network.nodes().forEach(node -> spender.submit(any(rivals), List.of(node)));
+        sent.addAll(conflicts);
+        network.nodes().forEach(node -> spender.submit(any(conflicts), List.of(node)));
         simulation.reached(Situation.OVERLAPPING_RIVALS);
     }
 
@@ -246,7 +246,7 @@ public final class RivalPayer {
                 payment.timestamp());
     }
 
-    private Transaction rivalOf(Transaction payment) {
+    private Transaction conflictingWith(Transaction payment) {
         return sign(with(List.of(Objects.requireNonNull(coins.get(any(payment.spends()))))));
     }
 

@@ -19,15 +19,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A payment that cannot become final stays locked on disk, and returns to the mempool only while somebody keeps sending it. */
-class DeadLocksTest extends ScriptedPayers {
+class UnresolvedLocksTest extends ScriptedPayers {
     private static final Duration EXPIRY = Duration.ofSeconds(601);
 
-    private final Transaction dead = ordinary();
-    private final Transaction rival = rivalOf(dead);
+    private final Transaction unresolved = ordinary();
+    private final Transaction conflicting = conflictingWith(unresolved);
 
     @BeforeEach
     void lock() {
-        assertThat(approvedAfter(dead)).containsExactly(dead.txid());
+        assertThat(approvedAfter(unresolved)).containsExactly(unresolved.txid());
     }
 
     @Test
@@ -35,26 +35,26 @@ class DeadLocksTest extends ScriptedPayers {
         now = now.plus(Duration.ofDays(1));
         setHeadSlot(NOW.plus(Duration.ofMinutes(10)));
         restart();
-        assertThat(approved()).as("after an outage").containsExactly(dead.txid());
+        assertThat(approved()).as("after an outage").containsExactly(unresolved.txid());
 
         setHeadSlot(NOW.plus(EXPIRY));
         restart();
 
         assertThat(pending()).isEmpty();
-        assertThat(node.lockedTransactions()).containsExactly(dead);
-        assertThat(approvedAfter(rival)).isEmpty();
-        approveAtOthers(dead, 1);
+        assertThat(node.lockedTransactions()).containsExactly(unresolved);
+        assertThat(approvedAfter(conflicting)).isEmpty();
+        approveAtOthers(unresolved, 1);
         assertThat(requested(tick(Duration.ofSeconds(2)))).isEmpty();
     }
 
     @Test
     void aStartLoadsAFinalPaymentOfAnyAge() {
-        approveAtOthers(dead, 2);
+        approveAtOthers(unresolved, 2);
         setHeadSlot(NOW.plus(Duration.ofDays(1)));
 
         restart();
 
-        assertThat(pending()).containsExactly(dead.txid());
+        assertThat(pending()).containsExactly(unresolved.txid());
     }
 
     @Test
@@ -65,35 +65,35 @@ class DeadLocksTest extends ScriptedPayers {
 
         restart();
 
-        assertThat(approved()).containsExactly(dead.txid());
+        assertThat(approved()).containsExactly(unresolved.txid());
     }
 
     @Test
-    void neitherItNorItsRivalIsFetchedUntilAQuorumApproves() {
+    void neitherItNorAConflictingSpendIsFetchedUntilAQuorumApproves() {
         tick(EXPIRY);
-        approveAtOthers(dead, 1);
-        approveAtOthers(rival, 2);
-        assertThat(requested(tick(Duration.ofSeconds(2)))).containsExactly(rival.txid());
+        approveAtOthers(unresolved, 1);
+        approveAtOthers(conflicting, 2);
+        assertThat(requested(tick(Duration.ofSeconds(2)))).containsExactly(conflicting.txid());
 
-        gossip(rival);
+        gossip(conflicting);
         assertThat(pending()).isEmpty();
         assertThat(requested(tick(Duration.ofSeconds(2)))).isEmpty();
 
-        approveAtOthers(rival, 3);
-        assertThat(requested(tick(Duration.ofSeconds(2)))).containsExactly(rival.txid());
-        gossip(rival);
-        assertThat(node.isCertified(rival.txid())).isTrue();
+        approveAtOthers(conflicting, 3);
+        assertThat(requested(tick(Duration.ofSeconds(2)))).containsExactly(conflicting.txid());
+        gossip(conflicting);
+        assertThat(node.isCertified(conflicting.txid())).isTrue();
     }
 
     @Test
     void fromAPeerItIsApprovedOnceAndLeavesWithoutARebroadcast() {
         tick(EXPIRY);
 
-        gossip(dead);
+        gossip(unresolved);
 
-        assertThat(approved()).containsExactly(dead.txid());
-        assertThat(world.disk.lock(dead.spends().getFirst()))
-                .contains(new OutputLock(dead.txid(), NOW.getEpochSecond()));
+        assertThat(approved()).containsExactly(unresolved.txid());
+        assertThat(world.disk.lock(unresolved.spends().getFirst()))
+                .contains(new OutputLock(unresolved.txid(), NOW.getEpochSecond()));
         assertThat(tick(Duration.ofSeconds(30))).allMatch(FinalityEffect.Arm.class::isInstance);
         tick(Duration.ofSeconds(1));
         assertThat(pending()).isEmpty();
@@ -102,32 +102,32 @@ class DeadLocksTest extends ScriptedPayers {
     @Test
     void fromAClientItStaysAndIsRebroadcast() {
         tick(EXPIRY);
-        gossip(dead);
+        gossip(unresolved);
 
-        accept(dead);
+        accept(unresolved);
 
-        assertThat(relayed(tick(Duration.ofMinutes(1)))).containsExactly(dead.txid());
+        assertThat(relayed(tick(Duration.ofMinutes(1)))).containsExactly(unresolved.txid());
     }
 
     @Test
     void fromAClientItIsLockedAnewSoThatAStartLoadsIt() {
         tick(EXPIRY);
         setHeadSlot(now);
-        assertThat(approvedAfter(dead)).containsExactly(dead.txid());
+        assertThat(approvedAfter(unresolved)).containsExactly(unresolved.txid());
 
         restart();
 
-        assertThat(pending()).containsExactly(dead.txid());
+        assertThat(pending()).containsExactly(unresolved.txid());
     }
 
     @Test
     void aChildThatExpiredWithItIsLockedWhenAPeerBringsItBack() {
-        Transaction child = world.paymentAfter(dead);
+        Transaction child = world.paymentAfter(unresolved);
         gossip(child);
         tick(EXPIRY);
         assertThat(pending()).isEmpty();
-        gossip(dead);
-        approveAtOthers(dead, 3);
+        gossip(unresolved);
+        approveAtOthers(unresolved, 3);
 
         gossip(child);
 
@@ -147,20 +147,20 @@ class DeadLocksTest extends ScriptedPayers {
 
         restart();
 
-        assertThat(pending()).containsExactly(dead.txid());
+        assertThat(pending()).containsExactly(unresolved.txid());
     }
 
     @Test
-    void aTakeoverThatFindsItsRivalKeepsBothOutOfTheMempool() {
-        handOver(List.of(rival));
+    void aTakeoverThatFindsAConflictingSpendKeepsBothOutOfTheMempool() {
+        handOver(List.of(conflicting));
         assertThat(pending()).isEmpty();
 
-        gossip(dead);
-        gossip(rival);
+        gossip(unresolved);
+        gossip(conflicting);
         assertThat(pending()).isEmpty();
         restart();
         assertThat(pending()).isEmpty();
-        assertThat(node.lockedTransactions()).containsExactlyInAnyOrder(dead, rival);
+        assertThat(node.lockedTransactions()).containsExactlyInAnyOrder(unresolved, conflicting);
     }
 
     @Test
@@ -188,7 +188,8 @@ class DeadLocksTest extends ScriptedPayers {
         gossip(world.payment());
 
         assertThat(relayed(tick(Duration.ofSeconds(4))))
-                .containsExactly(dead.txid(), large.getFirst().txid(), world.payment().txid());
+                .containsExactly(
+                        unresolved.txid(), large.getFirst().txid(), world.payment().txid());
     }
 
     private void setHeadSlot(Instant slot) {
