@@ -50,13 +50,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs one reconcile of one network, in five steps:
+ * Runs one reconcile of one network, in nine steps:
  *
  * <ol>
- *   <li>Prepare: create the keys, the genesis and the other objects that masternodes need.
- *   <li>Observe: read the Pods and StatefulSets, and poll each masternode's status.
+ *   <li>Settle: apply the reclaim policy, a console request and inherited metadata, and recover a lost status.
+ *   <li>Prepare: create the keys, the genesis and the other objects of the network, and advance a restore.
+ *   <li>Preflight: run the Jobs that the stored status waits for.
+ *   <li>Observe: read the Pods and StatefulSets, and poll each masternode's status. This step writes nothing.
+ *   <li>Expand volumes: grow the claims to the size of the spec, as far as the observed masternodes allow.
  *   <li>Decide: {@link Rollout#decide} computes the next status and a list of actions, without any I/O.
- *   <li>Store: write that status. After a conflict, the reconcile starts again and performs none of the actions.
+ *   <li>Maintain: run the repair Job and look up the collateral, and add both to that status.
+ *   <li>Store: write that status and its checkpoint, and delete the Jobs of a preflight that has ended. After a
+ *       conflict, the reconcile starts again and performs none of the actions.
  *   <li>Act: perform the actions, such as giving a masternode its new revision.
  * </ol>
  *
@@ -123,22 +128,23 @@ final class Reconciliation {
     }
 
     private Duration reconcile() throws IncidentException {
-        if (!settleEarlierWork()) {
+        if (!settle()) {
             return RequeueDelays.IMMEDIATE;
         }
         Optional<BackupRestore> restore = BackupRestore.of(network, cluster, applier);
-        NetworkMembers members = prepare(restore);
+        NetworkMembers members = prepareMasternodes(restore);
         if (restore.isPresent() && advanceRestore(restore.get(), members)) {
             return RequeueDelays.RESTORE;
         }
-        List<ConditionResult> auxiliary =
-                new ArrayList<>(auxiliary().reconcile(members, revisions));
-        supporting().applyMonitor(client).ifPresent(auxiliary::add);
-        fetchJoinedGenesis(members);
-
-        Observation observed = observe(members);
+        List<ConditionResult> auxiliary = prepareOtherObjects(members);
+        Map<String, PreflightResult> checked = preflight.run(status.stored());
+        Observation observed = observe(members).withPreflight(checked);
         auxiliary.addFirst(auxiliary().reconcileVolumes(classes, observed));
-        Decision decision = decide(observed, members, auxiliary);
+        Instant now = operator.clock().instant();
+        Decision decided = Rollout.decide(resolved(members), observed, status.stored(), now);
+        TimeNetworkStatus maintained = maintain(decided.status(), members);
+        Decision decision =
+                decided.withStatus(publisher.withConditions(maintained, auxiliary, now));
         hasObserved = true;
         if (!store(decision, auxiliary)) {
             return RequeueDelays.IMMEDIATE;
@@ -155,7 +161,7 @@ final class Reconciliation {
      *
      * @return false if the cached objects are out of date, so the reconcile must start again
      */
-    private boolean settleEarlierWork() throws IncidentException {
+    private boolean settle() throws IncidentException {
         boolean isViewStale = retention.releaseIdentity();
         retention.applyToVolumes();
         if (specProblem.isPresent()) {
@@ -178,7 +184,8 @@ final class Reconciliation {
     }
 
     /** Creates or verifies what masternodes need to start: keys, genesis, supporting objects and the desired revision. */
-    private NetworkMembers prepare(Optional<BackupRestore> restore) throws IncidentException {
+    private NetworkMembers prepareMasternodes(Optional<BackupRestore> restore)
+            throws IncidentException {
         if (restore.isPresent()) {
             restore.get().requireGenesis();
         }
@@ -208,23 +215,27 @@ final class Reconciliation {
         return progress.isPresent();
     }
 
-    private void fetchJoinedGenesis(NetworkMembers members) throws IncidentException {
+    /** Reconciles the backups, the console and the monitor, and fetches a joined chain's genesis. Returns their conditions. */
+    private List<ConditionResult> prepareOtherObjects(NetworkMembers members)
+            throws IncidentException {
+        List<ConditionResult> conditions =
+                new ArrayList<>(auxiliary().reconcile(members, revisions));
+        supporting().applyMonitor(client).ifPresent(conditions::add);
         if (network.getSpec().chain().join() != null && members.genesis().isEmpty()) {
             new JoinedGenesisFetcher(network, applier)
                     .fetchAndStore(members.chain(), operator.observer().running(network, cluster));
         }
+        return conditions;
     }
 
-    /** Observes the masternodes and their workloads, and runs the preflight Jobs if the rollout is waiting for them. */
     private Observation observe(NetworkMembers members) {
-        Map<String, PreflightResult> checked = preflight.run(status.stored());
         Workloads workloads =
                 new Workloads(
                         Optional.of(RestartRequest.fingerprint(cluster.all(StatefulSet.class))),
                         new MissingObjects(cluster, applier, revisions)
                                 .ofWave(status.stored(), members.masternodes()),
                         new VolumeLoss(network, cluster, applier).lastCopies());
-        return poll(members).withPreflight(checked).withWorkloads(workloads);
+        return poll(members).withWorkloads(workloads);
     }
 
     private Observation poll(NetworkMembers members) {
@@ -237,21 +248,14 @@ final class Reconciliation {
                         cluster);
     }
 
-    /** Returns the decision of the rollout core, with the controller's own parts in its status. */
-    private Decision decide(
-            Observation observed, NetworkMembers members, List<ConditionResult> auxiliary)
+    /** Returns the decided status with the repair Job and the collateral. The Job waits until that status shows its masternode as hibernated. */
+    private TimeNetworkStatus maintain(TimeNetworkStatus decided, NetworkMembers members)
             throws IncidentException {
-        Instant now = operator.clock().instant();
-        Decision decision = Rollout.decide(resolved(members), observed, status.stored(), now);
         Optional<RepairStatus> repair =
-                new Repair(network, cluster, applier).reconcile(status.stored(), decision.status());
-        TimeNetworkStatus next =
-                registrations(members)
-                        .collateral(() -> operator.observer().firstReady(network, cluster))
-                        .addTo(
-                                decision.status().toBuilder().repair(repair.orElse(null)).build(),
-                                status.stored());
-        return decision.withStatus(publisher.withConditions(next, auxiliary, now));
+                new Repair(network, cluster, applier).reconcile(status.stored(), decided);
+        return registrations(members)
+                .collateral(() -> operator.observer().firstReady(network, cluster))
+                .addTo(decided.toBuilder().repair(repair.orElse(null)).build(), status.stored());
     }
 
     /**
