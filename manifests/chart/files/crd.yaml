@@ -2391,8 +2391,10 @@ spec:
                   VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or
                   Stalled while true; Seated and FaultTolerant on an open chain under
                   rule set 3; Hibernated while spec.hibernate names masternodes; DiskSpaceAvailable
-                  once nodes report their disks; BackedUp and ConsoleAvailable where
-                  the spec asks for them.
+                  once nodes report their disks; VolumesMatch and MasternodesSpread
+                  on Kubernetes; BackedUp and ConsoleAvailable where the spec asks
+                  for them; VariablesApplied, RewardsSpendable, Monitored and FundingKeyAvailable
+                  only while false.
                 items:
                   properties:
                     lastTransitionTime:
@@ -2583,8 +2585,9 @@ spec:
                       - Syncing
                       type: string
                     template:
-                      description: Hash of the image and settings assigned to it.
-                        A change restarts it only if it changes this hash.
+                      description: Internal; do not rely on it. Hash of the image
+                        and settings assigned to it. A change restarts it only if
+                        it changes this hash.
                       type: string
                     tier:
                       description: Tier of the masternode.
@@ -2709,7 +2712,8 @@ spec:
                       type: string
                     type: array
                   baseline:
-                    description: Baseline for the gates, taken once the wave is ready.
+                    description: Internal; do not rely on it. Baseline for the gates,
+                      taken once the wave is ready.
                     properties:
                       at:
                         description: When the baseline was taken.
@@ -2761,8 +2765,8 @@ spec:
                     description: Why the rollout failed.
                     type: string
                   finalizedAt:
-                    description: When the nodes were last notified that the rollout
-                      is complete.
+                    description: Internal; do not rely on it. When the nodes were
+                      last notified that the rollout is complete.
                     format: date-time
                     type: string
                   from:
@@ -2821,14 +2825,15 @@ spec:
                     description: Slots missed since the rollout began.
                     type: integer
                   onHaltedChain:
-                    description: Whether the chain had halted when the first wave
-                      was planned.
+                    description: Internal; do not rely on it. Whether the chain had
+                      halted when the first wave was planned.
                     type: boolean
                   passes:
                     description: Number of consecutive gate samples that passed.
                     type: integer
                   pausedAt:
-                    description: When the rollout was paused.
+                    description: When the rollout was suspended, as by rollout.paused
+                      or hibernation.
                     format: date-time
                     type: string
                   preflight:
@@ -2870,27 +2875,30 @@ spec:
                       as proof.
                     properties:
                       downOnStable:
-                        description: Masternodes that were down when the rollout began,
-                          and have not been live on the stable revision since. A rollback
-                          does not wait for them.
+                        description: Internal; do not rely on it. Masternodes that
+                          were down when the rollout began, and have not been live
+                          on the stable revision since. A rollback does not wait for
+                          them.
                         items:
                           type: string
                         type: array
                       firstBlock:
-                        description: Height at which a voter with the change was first
-                          seen to have signed a block. That block counts towards minAdvance
-                          in the final gate.
+                        description: Internal; do not rely on it. Height at which
+                          a voter with the change was first seen to have signed a
+                          block. That block counts towards minAdvance in the final
+                          gate.
                         type: integer
                       paymentsWereStopped:
-                        description: True if masternodes answered when the rollout
-                          began, and none of them approved payments.
+                        description: Internal; do not rely on it. True if masternodes
+                          answered when the rollout began, and none of them approved
+                          payments.
                         type: boolean
                       seatedAt:
                         additionalProperties:
                           type: integer
-                        description: Height at which each masternode was seated during
-                          the rollout. Only its signature of a later block proves
-                          the change.
+                        description: Internal; do not rely on it. Height at which
+                          each masternode was seated during the rollout. Only its
+                          signature of a later block proves the change.
                         type: object
                       unproven:
                         description: Masternodes that were given the change, and have
@@ -2901,8 +2909,8 @@ spec:
                         type: array
                     type: object
                   rebuilds:
-                    description: The rebuilds for which the deadline waits, or has
-                      waited; one for each masternode.
+                    description: Internal; do not rely on it. The rebuilds for which
+                      the deadline waits, or has waited; one for each masternode.
                     items:
                       properties:
                         finished:
@@ -2922,35 +2930,41 @@ spec:
                       type: object
                     type: array
                   restartRequest:
-                    description: Hash of the restart requests, as of kubectl rollout
-                      restart or Reloader, that this rollout covers.
+                    description: Internal; do not rely on it. Hash of the restart
+                      requests, as of kubectl rollout restart or Reloader, that this
+                      rollout covers.
                     type: string
                   revision:
                     description: Revision being rolled out.
                     type: string
                   sampledAt:
-                    description: Time of the last sample that counted.
+                    description: Internal; do not rely on it. Time of the last sample
+                      that counted.
                     format: date-time
                     type: string
                   servesRestarts:
-                    description: True after an abort if a request that restartRequest
-                      does not cover is new. Operators before 1.5.0 ignored such requests,
-                      and do not set it.
+                    description: Internal; do not rely on it. Marks an abort by an
+                      operator that serves later restart requests. Operators before
+                      1.5.0 do not set it.
                     type: boolean
                   staleAbort:
-                    description: Value of the annotation time-coin.io/abort that was
-                      handled, or that predates this rollout. It has no further effect.
+                    description: Internal; do not rely on it. Value of the annotation
+                      time-coin.io/abort that was handled, or that predates this rollout.
+                      It has no further effect.
                     type: string
                   stalePromotion:
-                    description: Value that the annotation time-coin.io/promote had
-                      before this rollout began. It does not promote this rollout.
+                    description: Internal; do not rely on it. Value that the annotation
+                      time-coin.io/promote had before this rollout began. It does
+                      not promote this rollout.
                     type: string
                   startedAt:
                     description: When the rollout began.
                     format: date-time
                     type: string
                   step:
-                    description: Current step of the rollout.
+                    description: Current step of the rollout. Paused means that it
+                      has failed and was not rolled back; for rollout.paused, see
+                      pausedAt.
                     enum:
                     - Complete
                     - Failed
@@ -2973,7 +2987,8 @@ spec:
                     description: Summary of the rollout, such as wave 2/4.
                     type: string
                   timers:
-                    description: The times from which the rollout measures its limits.
+                    description: Internal; do not rely on it. The times from which
+                      the rollout measures its limits.
                     properties:
                       blockedSince:
                         description: Since when the waves have been blocked by an
@@ -3051,8 +3066,9 @@ spec:
                   fields:
                     additionalProperties:
                       type: string
-                    description: Hash of each field of the revision, by path. A rollout
-                      compares the spec with these to name what changed.
+                    description: Internal; do not rely on it. Hash of each field of
+                      the revision, by path. A rollout compares the spec with these
+                      to name what changed.
                     type: object
                   image:
                     description: Image of the revision.

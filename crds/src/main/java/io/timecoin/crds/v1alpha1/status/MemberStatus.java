@@ -30,7 +30,7 @@ public record MemberStatus(
         @JsonPropertyDescription("Commit of the build that the node reports.")
                 @Nullable String commit,
         @JsonPropertyDescription(
-                        "Hash of the image and settings assigned to it. A change restarts it only if it changes this hash.")
+                        "Internal; do not rely on it. Hash of the image and settings assigned to it. A change restarts it only if it changes this hash.")
                 @Nullable String template) {
 
     public MemberStatus {

@@ -18,16 +18,16 @@ public record ProofStatus(
                         "Masternodes that were given the change, and have yet to pass the gates while live or to show a signed block. Waves count such voters as down.")
                 List<String> unproven,
         @JsonPropertyDescription(
-                        "Masternodes that were down when the rollout began, and have not been live on the stable revision since. A rollback does not wait for them.")
+                        "Internal; do not rely on it. Masternodes that were down when the rollout began, and have not been live on the stable revision since. A rollback does not wait for them.")
                 List<String> downOnStable,
         @JsonPropertyDescription(
-                        "Height at which a voter with the change was first seen to have signed a block. That block counts towards minAdvance in the final gate.")
+                        "Internal; do not rely on it. Height at which a voter with the change was first seen to have signed a block. That block counts towards minAdvance in the final gate.")
                 @Nullable Long firstBlock,
         @JsonPropertyDescription(
-                        "Height at which each masternode was seated during the rollout. Only its signature of a later block proves the change.")
+                        "Internal; do not rely on it. Height at which each masternode was seated during the rollout. Only its signature of a later block proves the change.")
                 Map<String, Long> seatedAt,
         @JsonPropertyDescription(
-                        "True if masternodes answered when the rollout began, and none of them approved payments.")
+                        "Internal; do not rely on it. True if masternodes answered when the rollout began, and none of them approved payments.")
                 boolean paymentsWereStopped) {
 
     /** The proof of a rollout that has restarted no masternode. */

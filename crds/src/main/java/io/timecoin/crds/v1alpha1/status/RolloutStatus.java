@@ -19,7 +19,10 @@ public record RolloutStatus(
         @JsonPropertyDescription("Image that ran when the rollout began.") @Nullable String from,
         @JsonPropertyDescription("Strategy in use; AllAtOnce if the network was not live.")
                 @Nullable RolloutStrategy strategy,
-        @JsonPropertyDescription("Current step of the rollout.") @Required RolloutStep step,
+        @JsonPropertyDescription(
+                        "Current step of the rollout. Paused means that it has failed and was not rolled back; for rollout.paused, see pausedAt.")
+                @Required
+                RolloutStep step,
         @JsonPropertyDescription("Number of the wave, from 1.") int wave,
         @JsonPropertyDescription("Total number of waves.") int waves,
         @JsonPropertyDescription("Masternodes of the current wave. Only these are replaced.")
@@ -29,10 +32,12 @@ public record RolloutStatus(
                 List<String> excused,
         @JsonPropertyDescription("What the rollout is waiting for.") @Nullable String waitingFor,
         @JsonPropertyDescription("Number of consecutive gate samples that passed.") int passes,
-        @JsonPropertyDescription("Time of the last sample that counted.")
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. Time of the last sample that counted.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant sampledAt,
-        @JsonPropertyDescription("Baseline for the gates, taken once the wave is ready.")
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. Baseline for the gates, taken once the wave is ready.")
                 @Nullable GateBaseline baseline,
         @JsonPropertyDescription("Slots missed since the rollout began.") long missedSlots,
         @JsonPropertyDescription("Why the rollout failed.") @Nullable String failure,
@@ -45,11 +50,14 @@ public record RolloutStatus(
         @JsonPropertyDescription("When the wave fails if its gates have not passed.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant deadlineAt,
-        @JsonPropertyDescription("When the rollout was paused.") @SchemaFrom(type = String.class)
+        @JsonPropertyDescription(
+                        "When the rollout was suspended, as by rollout.paused or hibernation.")
+                @SchemaFrom(type = String.class)
                 @Nullable Instant pausedAt,
         @JsonPropertyDescription("When the rollout ended.") @SchemaFrom(type = String.class)
                 @Nullable Instant completedAt,
-        @JsonPropertyDescription("When the nodes were last notified that the rollout is complete.")
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. When the nodes were last notified that the rollout is complete.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant finalizedAt,
         @JsonPropertyDescription("Summary of the rollout, such as wave 2/4.")
@@ -59,20 +67,21 @@ public record RolloutStatus(
         @JsonPropertyDescription("The hold at the canaries, once it has begun.")
                 @Nullable HoldStatus hold,
         @JsonPropertyDescription(
-                        "Value that the annotation time-coin.io/promote had before this rollout began. It does not promote this rollout.")
+                        "Internal; do not rely on it. Value that the annotation time-coin.io/promote had before this rollout began. It does not promote this rollout.")
                 @Nullable String stalePromotion,
         @JsonPropertyDescription(
                         "Fields of the spec that differ from the stable revision; at most 20.")
                 List<String> changes,
         @JsonPropertyDescription("The check of the image and settings before the first wave.")
                 @Nullable PreflightStatus preflight,
-        @JsonPropertyDescription("Whether the chain had halted when the first wave was planned.")
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. Whether the chain had halted when the first wave was planned.")
                 boolean onHaltedChain,
         @JsonPropertyDescription("When the annotation time-coin.io/abort ended the rollout.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant abortedAt,
         @JsonPropertyDescription(
-                        "Value of the annotation time-coin.io/abort that was handled, or that predates this rollout. It has no further effect.")
+                        "Internal; do not rely on it. Value of the annotation time-coin.io/abort that was handled, or that predates this rollout. It has no further effect.")
                 @Nullable String staleAbort,
         @JsonPropertyDescription("Masternodes that caused the failure, if it is specific to some.")
                 List<String> failedMasternodes,
@@ -82,18 +91,19 @@ public record RolloutStatus(
                         "Excused masternodes whose Pod or host is away. They keep the stable revision until the last wave.")
                 List<String> lostMasternodes,
         @JsonPropertyDescription(
-                        "Hash of the restart requests, as of kubectl rollout restart or Reloader, that this rollout covers.")
+                        "Internal; do not rely on it. Hash of the restart requests, as of kubectl rollout restart or Reloader, that this rollout covers.")
                 @Nullable String restartRequest,
         @JsonPropertyDescription(
-                        "True after an abort if a request that restartRequest does not cover is new. Operators before 1.5.0 ignored such requests, and do not set it.")
+                        "Internal; do not rely on it. Marks an abort by an operator that serves later restart requests. Operators before 1.5.0 do not set it.")
                 @Nullable Boolean servesRestarts,
         @JsonPropertyDescription(
                         "What the rollout has yet to prove. Operators before 1.6.0 do not set it, and the waves that they have passed count as proof.")
                 @Nullable ProofStatus proof,
-        @JsonPropertyDescription("The times from which the rollout measures its limits.")
+        @JsonPropertyDescription(
+                        "Internal; do not rely on it. The times from which the rollout measures its limits.")
                 @Nullable RolloutTimers timers,
         @JsonPropertyDescription(
-                        "The rebuilds for which the deadline waits, or has waited; one for each masternode.")
+                        "Internal; do not rely on it. The rebuilds for which the deadline waits, or has waited; one for each masternode.")
                 List<RebuildStatus> rebuilds) {
 
     public RolloutStatus {

@@ -15,7 +15,7 @@ public record StableRevision(
         @JsonPropertyDescription("Hash of the revision.") @Required String revision,
         @JsonPropertyDescription("Image of the revision.") @Required String image,
         @JsonPropertyDescription(
-                        "Hash of each field of the revision, by path. A rollout compares the spec with these to name what changed.")
+                        "Internal; do not rely on it. Hash of each field of the revision, by path. A rollout compares the spec with these to name what changed.")
                 Map<String, String> fields) {
 
     public StableRevision {

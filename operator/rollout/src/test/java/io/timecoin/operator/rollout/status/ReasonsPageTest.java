@@ -2,6 +2,8 @@ package io.timecoin.operator.rollout.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The troubleshooting page has every reason that a user can meet. */
+/** The troubleshooting page has every reason that a user can meet, and the CRD every condition. */
 class ReasonsPageTest {
     private static final Path PAGE = Path.of("../../docs/troubleshoot.md");
     private static final Pattern WORD = Pattern.compile("\\w+");
@@ -27,6 +29,18 @@ class ReasonsPageTest {
     void everyReasonOfAnEventIsListed() throws IOException {
         assertThat(Stream.of(EventReason.values()).map(EventReason::text))
                 .isSubsetOf(wordsBetween("## Conditions", "## A node does not start"));
+    }
+
+    @Test
+    void kubectlExplainNamesEveryCondition() throws NoSuchMethodException {
+        String description =
+                TimeNetworkStatus.class
+                        .getMethod("conditions")
+                        .getAnnotation(JsonPropertyDescription.class)
+                        .value();
+
+        assertThat(WORD.matcher(description).results().map(MatchResult::group))
+                .containsAll(Stream.of(ConditionType.values()).map(ConditionType::text).toList());
     }
 
     private static List<String> wordsBetween(String heading, String next) throws IOException {
