@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EarlierOperators;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -10,15 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The duties that hold in every phase, so that no phase can forget one. The components are the results of the last ones.
+ * The duties that hold in every phase, so that no phase can forget one. An instance holds the results of {@link #after}.
  *
  * @param scaling the masternode that is joining or leaving
  */
 record Duties(Optional<ScalingStatus> scaling, HibernatedNodes hibernated, PartialDecision step) {
-    /** Those before the transitions, also while the rollout is paused or has ended. */
+    /** Those before the transitions, also while the rollout is suspended or has ended. */
     static PartialDecision before(ReconcileContext context) {
         return PartialDecision.of(context, RolloutState::countMissedSlots)
-                .then(RestartRequests::adopt)
+                .then(EarlierOperators::adoptRestartRequests)
+                .then(RestartRequests::afterDeletion)
                 .then(AbortHandler::handle);
     }
 

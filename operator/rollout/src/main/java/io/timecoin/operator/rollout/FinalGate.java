@@ -9,6 +9,7 @@ import io.timecoin.operator.rollout.reconcile.Obstacle;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.RolloutPhase;
 import io.timecoin.operator.rollout.reconcile.RolloutState;
 import io.timecoin.operator.rollout.reconcile.Scopes;
 import io.timecoin.operator.rollout.reconcile.UnprovenVoters;
@@ -36,14 +37,19 @@ final class FinalGate {
                         .then(ProgressDeadline::start);
         return keepSamples
                 ? entered
-                : entered.then(next -> PartialDecision.of(next, RolloutState::forgetSamples))
+                : entered.thenChange(RolloutState::forgetSamples)
                         .waitFor(Obstacle.of("gates of the whole network"));
     }
 
     static PartialDecision evaluate(ReconcileContext context) {
         if (!Scopes.current(context).outdated(context.network()).isEmpty()
                 || CanaryHold.isDue(context)) {
-            return PartialDecision.of(context, RolloutState::returnToWaves).to(new Move.NextWave());
+            PartialDecision back = PartialDecision.of(context, RolloutState::returnToWaves);
+            // An operator that does not know preflights may have left one running, which goes
+            // first.
+            return back.context().phase() instanceof RolloutPhase.InWaves
+                    ? back.to(new Move.NextWave())
+                    : back;
         }
         return GateChecks.sample(context, gates(context))
                 .then(passed ->

@@ -128,12 +128,10 @@ public final class Forecast {
                                 restartedReplacements())),
                 names(stepsOf(ScalingStep.REMOVING).map(Scaling.PendingStep::masternode)),
                 names(
-                        context
-                                .network()
-                                .masternodes(one ->
+                        context.network()
+                                .matching(one ->
                                         !one.hibernated()
-                                                && hibernated.hibernated().contains(one.name()))
-                                .stream()),
+                                                && hibernated.hibernated().contains(one.name()))),
                 waves(),
                 scaling.stream().map(Forecast::step).toList(),
                 estimate(),
@@ -168,12 +166,10 @@ public final class Forecast {
 
     /** Returns the hibernated masternodes that are about to resume. */
     private Stream<Masternode> resuming() {
-        return context
-                .network()
-                .masternodes(one ->
+        return context.network()
+                .matching(one ->
                         !one.hibernated()
-                                && context.input().previous().hibernated().contains(one.name()))
-                .stream();
+                                && context.input().previous().hibernated().contains(one.name()));
     }
 
     private Stream<Scaling.PendingStep> stepsOf(ScalingStep step) {

@@ -6,7 +6,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.GateDemands;
 import io.timecoin.operator.rollout.gates.Sampling;
-import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
@@ -90,8 +89,7 @@ final class GateChecks {
 
     /** Names the masternodes that match and that the gates check, unless they are excused. */
     static Set<String> gated(ReconcileContext context, Predicate<String> names) {
-        return context.network().masternodes(Scopes.gated(context, context.target().id())).stream()
-                .map(Masternode::name)
+        return context.network().names(Scopes.gated(context, context.target().id())).stream()
                 .filter(names)
                 .collect(Collectors.toSet());
     }

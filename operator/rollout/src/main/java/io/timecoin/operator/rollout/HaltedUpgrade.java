@@ -81,6 +81,6 @@ final class HaltedUpgrade {
     /** Whether there would be no quorum even if every voter of the rollout were live. */
     private static boolean lacksVoters(Network network) {
         long others = network.externalVoters().stream().filter(ExternalVoter::live).count();
-        return network.masternodes(network::isVoter).size() + others < network.quorum().votes();
+        return network.count(network::isVoter) + others < network.quorum().votes();
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Completes a failed first start or rollback once the network has become healthy, without restarting anything. An
- * upgrade that was paused or rolled back needs manual action.
+ * upgrade that has failed in place or was rolled back needs manual action.
  */
 final class LateCompletion {
 
@@ -42,7 +42,8 @@ final class LateCompletion {
 
     private static boolean isHealthy(ReconcileContext context, Revision target) {
         Set<String> gated =
-                context.network().masternodes(Scopes.gated(context, target.id())).stream()
+                context.network()
+                        .matching(Scopes.gated(context, target.id()))
                         .map(Masternode::name)
                         .collect(Collectors.toSet());
         GateContext gateContext =
@@ -57,10 +58,8 @@ final class LateCompletion {
                         GateDemands.NONE,
                         Optional.empty(),
                         context.now());
-        return context.network()
-                        .masternodes(
-                                one -> gated.contains(one.name()) && !one.isAssigned(target.id()))
-                        .isEmpty()
+        return !context.network()
+                        .has(one -> gated.contains(one.name()) && !one.isAssigned(target.id()))
                 && Gates.evaluate(gateContext.withBackdatedBaseline()).isPassed();
     }
 }

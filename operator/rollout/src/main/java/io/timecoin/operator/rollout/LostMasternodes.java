@@ -70,13 +70,11 @@ final class LostMasternodes {
     /** Returns those that were down when the rollout began, and turn out to be merely away. */
     private static Stream<Masternode> awayFromStart(ReconcileContext context) {
         RolloutStatus rollout = context.current();
-        return context
-                .network()
-                .masternodes(one ->
+        return context.network()
+                .matching(one ->
                         !context.isRollback()
                                 && rollout.excused().contains(one.name())
                                 && !rollout.lostMasternodes().contains(one.name()))
-                .stream()
                 .filter(one ->
                         !one.isAssigned(context.target().id())
                                 && Outages.isAwayOnStable(context, one));
@@ -93,7 +91,8 @@ final class LostMasternodes {
     static Stream<Masternode> downOnStable(ReconcileContext context) {
         List<String> excused = context.rollout().orElseThrow().excused();
         List<String> restarted = restartedByWave(context).map(Masternode::name).toList();
-        return context.network().masternodes(context.network()::isDown).stream()
+        return context.network()
+                .matching(context.network()::isDown)
                 .filter(one -> isOnStable(context, one))
                 .filter(one -> !excused.contains(one.name()) && !restarted.contains(one.name()));
     }
@@ -117,10 +116,8 @@ final class LostMasternodes {
         }
         RolloutStatus rollout = context.current();
         String target = context.target().id();
-        return context
-                .network()
-                .masternodes(one -> rollout.upgrading().contains(one.name()))
-                .stream()
+        return context.network()
+                .matching(one -> rollout.upgrading().contains(one.name()))
                 .filter(one ->
                         rollout.wave() == 0
                                 || one.isAssigned(target)
@@ -137,10 +134,8 @@ final class LostMasternodes {
     /** A dead host is known as such only after a while, in which a wave may assign its masternode the change. */
     private static Stream<Masternode> goneBeforeRestart(ReconcileContext context) {
         RolloutStatus rollout = context.current();
-        return context
-                .network()
-                .masternodes(one -> one.container() instanceof ContainerState.Stopped)
-                .stream()
+        return context.network()
+                .matching(one -> one.container() instanceof ContainerState.Stopped)
                 .filter(one ->
                         (rollout.upgrading().contains(one.name())
                                         || (!context.isRollback()

@@ -47,12 +47,11 @@ final class MaintenanceWindow {
     }
 
     private static boolean restartsLiveNode(ReconcileContext context, String target) {
-        return !context.network()
-                .masternodes(one ->
+        return context.network()
+                .has(one ->
                         !one.isAssigned(target)
                                 && !context.isDropped(one)
-                                && context.network().isLive(one))
-                .isEmpty();
+                                && context.network().isLive(one));
     }
 
     /** Returns when the window next opens; empty while it is open. */

@@ -42,9 +42,8 @@ public final class Preflight {
     }
 
     private static Optional<PreflightStatus> running(Optional<RolloutStatus> rollout) {
-        return rollout.filter(known ->
-                        RolloutPhase.of(known) instanceof RolloutPhase.Preflight
-                                || RolloutPhase.of(known) instanceof RolloutPhase.RestartPreflight)
+        return rollout.filter(
+                        known -> RolloutPhase.of(known) instanceof RolloutPhase.CheckingSettings)
                 .map(RolloutStatus::preflight);
     }
 

@@ -34,13 +34,10 @@ final class Proofs {
         List<String> joiners = names(JoinerRevisions.onChange(context));
         Optional<String> stable = context.stable().map(Revision::id);
         List<String> liveOnStable =
-                names(
-                        network.masternodes(one ->
-                                network.isUp(one)
-                                        && stable.filter(one::hasTemplateOf).isPresent()));
+                network.names(
+                        one -> network.isUp(one) && stable.filter(one::hasTemplateOf).isPresent());
         List<Masternode> excused = UnprovenVoters.of(context).excused();
-        List<String> up =
-                names(network.masternodes(one -> excused.contains(one) && network.isUp(one)));
+        List<String> up = network.names(one -> excused.contains(one) && network.isUp(one));
         List<Masternode> newVoters = network.masternodes(one -> isJustSeated(context, one));
         List<String> seated = names(newVoters);
         // The gates ask more of a voter than of the standby that it was.
@@ -149,7 +146,7 @@ final class Proofs {
                 GateChecks.sample(context, gates)
                         .then(next -> record(next, gates))
                         .then(next -> GateChecks.announcePass(next, names(members)))
-                        .then(next -> PartialDecision.of(next, RolloutState::restartGates));
+                        .thenChange(RolloutState::restartGates);
         return passed.then(next ->
                 next.current().upgrading().isEmpty()
                         ? PartialDecision.of(next).to(new Move.NextWave())

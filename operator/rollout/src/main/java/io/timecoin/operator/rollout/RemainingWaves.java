@@ -2,7 +2,6 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.RolloutScope;
 import io.timecoin.operator.rollout.plan.WaveLimits;
@@ -43,11 +42,7 @@ record RemainingWaves(RolloutStrategy strategy, List<List<String>> waves) {
         }
         WaveLimits limits = WaveLimits.of(context.input().spec().rollout(), strategy);
         List<String> down =
-                resumes
-                        ? List.of()
-                        : context.network().masternodes(context.network()::isDown).stream()
-                                .map(Masternode::name)
-                                .toList();
+                resumes ? List.of() : context.network().names(context.network()::isDown);
         RolloutScope scope = Scopes.of(context, desired, strategy, down);
         return new RemainingWaves(
                 strategy, remaining(List.of(), plan(context, scope, limits, resumes)));

@@ -76,10 +76,8 @@ final class RemovalPrecedence {
 
     /** Describes the deregistrations that use up the budget, even in a rollback. */
     static Optional<Obstacle> underWay(ReconcileContext context) {
-        return context
-                .network()
-                .masternodes(one -> DroppedMasternodes.isUnderWay(context.input(), one))
-                .stream()
+        return context.network()
+                .matching(one -> DroppedMasternodes.isUnderWay(context.input(), one))
                 .findFirst()
                 .map(one -> removalOf(List.of(one.name())));
     }
@@ -126,9 +124,7 @@ final class RemovalPrecedence {
                                 || (rollout.upgrading().contains(one.name())
                                         && (rollout.wave() == 0 || one.isAssigned(scope.target())));
         return context.isBeingChecked()
-                || network
-                        .masternodes(Scopes.gated(context, scope.target()).and(isTouched))
-                        .stream()
+                || network.matching(Scopes.gated(context, scope.target()).and(isTouched))
                         .anyMatch(one ->
                                 network.isVoter(one)
                                         && !network.isLive(one)

@@ -19,20 +19,11 @@ import java.util.List;
 final class RestartRequests {
     private RestartRequests() {}
 
-    /**
-     * Records the current requests where they differ without a new one: an earlier operator began the rollout, or ignored
-     * them after an abort; or a StatefulSet was deleted with its request after the rollout had ended.
-     */
-    static PartialDecision adopt(ReconcileContext context) {
-        if (context.rollout()
-                .filter(last -> last.abortedAt() != null && last.servesRestarts() == null)
-                .isPresent()) {
-            return PartialDecision.of(context, RolloutState::adoptAbort);
-        }
-        boolean wasDeleted = context.active().isEmpty() && !context.toRecreate().isEmpty();
-        return context.rollout()
-                        .filter(last -> last.restartRequest() == null || wasDeleted)
-                        .isPresent()
+    /** Records the current requests if a StatefulSet was deleted with its request after the rollout had ended, because that is no new one. */
+    static PartialDecision afterDeletion(ReconcileContext context) {
+        return context.rollout().isPresent()
+                        && context.active().isEmpty()
+                        && !context.toRecreate().isEmpty()
                 ? PartialDecision.of(context, RolloutState::coverRestartRequest)
                 : PartialDecision.of(context);
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * {@link FinalGate} the last check. {@link RolloutFailureHandler} and {@link AbortHandler} begin a rollback, and {@link RolloutEnd} ends either.
  * A halted chain overrides the gates ({@link HaltedUpgrade}), and a failed rollout may still pass them ({@link LateCompletion}).
  *
- * <p>A rollout is suspended ({@link PausedRollout}) under {@code rollout.paused} and during {@link Hibernation}.
+ * <p>A rollout is suspended ({@link Suspension}) under {@code rollout.paused} and during {@link Hibernation}.
  * Masternodes join and leave ({@link Scaling}) between rollouts, or ahead of the waves if a voter is dropped ({@link RemovalPrecedence}).
  *
  * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
@@ -87,10 +87,10 @@ public final class Rollout {
             return PartialDecision.of(context).to(new Move.Wait());
         }
         if (context.input().hibernation().isPresent()) {
-            return PausedRollout.holdForHibernation(context);
+            return Suspension.forHibernation(context);
         }
         return Duties.before(context)
-                .then(PausedRollout::holdIfPaused)
+                .then(Suspension::ifRequired)
                 .then(next -> next.active().isPresent() ? proceed(next) : idle(next));
     }
 
@@ -98,7 +98,7 @@ public final class Rollout {
         return RestartRequests.retryAfterFailure(context)
                 .then(next ->
                         next.isRolloutDue()
-                                ? PausedRollout.holdForWindow(next).then(RolloutStart::begin)
+                                ? Suspension.untilWindow(next).then(RolloutStart::begin)
                                 : LateCompletion.of(next).then(RolloutEnd::settle));
     }
 
@@ -138,10 +138,8 @@ public final class Rollout {
         return switch (context.phase()) {
             case RolloutPhase.BeforeWaves _ -> RolloutStart.decideStrategy(context);
             case RolloutPhase.RestartPreflight _ -> Preflight.evaluate(context);
-            case RolloutPhase.Wave _, RolloutPhase.Hold _, RolloutPhase.RollbackWave _ ->
-                    Waves.evaluate(context);
-            case RolloutPhase.FinalGate _, RolloutPhase.RollbackFinalGate _ ->
-                    FinalGate.evaluate(context);
+            case RolloutPhase.InWaves _ -> Waves.evaluate(context);
+            case RolloutPhase.AtFinalGate _ -> FinalGate.evaluate(context);
             case RolloutPhase.Ended _ -> PartialDecision.of(context).to(new Move.Wait());
         };
     }

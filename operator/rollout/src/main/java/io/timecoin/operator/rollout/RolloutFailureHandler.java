@@ -22,7 +22,7 @@ import java.util.List;
  * <ol>
  *   <li>Its revision is not retried.
  *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
- *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault. It is a fault if all that run the change are silent and not ready.
+ *   <li>The rollout fails in place with {@code onFailure: Pause}, or if it timed out without a known fault. It is a fault if all that run the change are silent and not ready.
  *   <li>A rollout that fails before its waves ends at once, and restarts no live masternode.
  *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
  *   <li>A restart that is still requested then follows on the stable revision: {@link RestartRequests}.
@@ -79,7 +79,7 @@ final class RolloutFailureHandler {
         boolean canReturn =
                 context.stable().isPresent()
                         && !context.history().isStable(context.current().revision());
-        boolean pause = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
+        boolean staysInPlace = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
         // Masternodes that an earlier rollout moved are not restarted for a change that never
         // reached them.
         boolean isBeforeWaves = context.phase() instanceof RolloutPhase.BeforeWaves;
@@ -92,8 +92,8 @@ final class RolloutFailureHandler {
                 canReturn
                         && !moved.isEmpty()
                         && moved.stream().allMatch(one -> Outages.isSilent(context.network(), one));
-        if ((onlyUnknown && !isSilenced) || ((pause || leavesAlone) && canReturn)) {
-            return PartialDecision.of(context, RolloutState::endPaused)
+        if ((onlyUnknown && !isSilenced) || ((staysInPlace || leavesAlone) && canReturn)) {
+            return PartialDecision.of(context, RolloutState::endFailedInPlace)
                     .emit(
                             EventReason.ROLLOUT_PAUSED,
                             "the rollout is stopped until the spec changes; set rollout.restartAt to retry"

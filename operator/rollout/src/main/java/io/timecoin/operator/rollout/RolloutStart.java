@@ -97,10 +97,8 @@ final class RolloutStart {
     private static PartialDecision begin(
             ReconcileContext context, Predicate<Masternode> mayBeExcused) {
         List<String> excused =
-                context.network().masternodes(context.network()::isDown).stream()
-                        .filter(mayBeExcused)
-                        .map(Masternode::name)
-                        .toList();
+                context.network()
+                        .names(one -> context.network().isDown(one) && mayBeExcused.test(one));
         List<String> restarting = LostMasternodes.restarting(context);
         PartialDecision begun =
                 PartialDecision.of(context, state -> state.begin(excused, restarting));

@@ -108,7 +108,7 @@ final class Scaling {
             return Optional.of("a node to report the chain's state");
         }
         if (context.input().workloads().lastCopies().isPresent()) {
-            return Optional.of(PausedRollout.LASTING_COPY);
+            return Optional.of(Suspension.LASTING_COPY);
         }
         if (context.isPaused()) {
             return Optional.of(PauseText.END);

@@ -102,9 +102,7 @@ final class StatusEvents {
     }
 
     private static Optional<Masternode> findOwn(Network network, String nodeId) {
-        return network
-                .masternodes(one -> network.nodeId(one).filter(nodeId::equals).isPresent())
-                .stream()
+        return network.matching(one -> network.nodeId(one).filter(nodeId::equals).isPresent())
                 .findFirst();
     }
 

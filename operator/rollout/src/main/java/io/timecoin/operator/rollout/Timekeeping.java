@@ -1,10 +1,9 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.reconcile.EarlierOperators;
 import io.timecoin.operator.rollout.reconcile.PartialDecision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-import io.timecoin.operator.rollout.reconcile.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -32,8 +31,8 @@ final class Timekeeping {
 
     /** Moves the limits by the operator's absence since the stored status. */
     static PartialDecision discountAbsence(ReconcileContext context) {
-        if (wasLeftByEarlierOperator(context)) {
-            return PartialDecision.of(context, RolloutState::suspendDeadline);
+        if (lastRecorded(context).isEmpty()) {
+            return EarlierOperators.stopOverdueDeadline(context, allowance(context));
         }
         return lastRecorded(context)
                 .map(last -> Duration.between(last, context.now()).minus(allowance(context)))
@@ -51,17 +50,6 @@ final class Timekeeping {
         Instant decidedAt = lastRecorded(context).filter(recent::isBefore).orElse(context.now());
         return PartialDecision.of(
                 context, state -> state.keepTime(decidedAt, context.network().hasOwnQuorum()));
-    }
-
-    /** An operator before 1.6.0 records no decisions. Had it been running, it would have acted on a deadline that is long over. */
-    private static boolean wasLeftByEarlierOperator(ReconcileContext context) {
-        return lastRecorded(context).isEmpty()
-                && context.active()
-                        .filter(rollout -> rollout.pausedAt() == null)
-                        .map(RolloutStatus::deadlineAt)
-                        .filter(deadline ->
-                                context.now().isAfter(deadline.plus(allowance(context))))
-                        .isPresent();
     }
 
     private static Optional<Instant> lastRecorded(ReconcileContext context) {

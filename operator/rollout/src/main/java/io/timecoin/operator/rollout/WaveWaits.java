@@ -42,7 +42,7 @@ final class WaveWaits {
         String target = context.target().id();
         Network network = context.network();
         boolean ownFault =
-                network.masternodes(Scopes.gated(context, target)).stream()
+                network.matching(Scopes.gated(context, target))
                         .anyMatch(one ->
                                 one.isAssigned(target)
                                         && !network.isUp(one)
@@ -62,16 +62,12 @@ final class WaveWaits {
                         QuorumBudget.describeShortage(network),
                         QuorumBudget.votersNotLive(network));
         List<String> blocking =
-                network
-                        .masternodes(one ->
-                                network.isVoter(one)
-                                        && network.isDown(one)
-                                        && one.isAssigned(context.target().id())
-                                        && context.current().excused().contains(one.name())
-                                        && !isAway(context, one))
-                        .stream()
-                        .map(Masternode::name)
-                        .toList();
+                network.names(one ->
+                        network.isVoter(one)
+                                && network.isDown(one)
+                                && one.isAssigned(context.target().id())
+                                && context.current().excused().contains(one.name())
+                                && !isAway(context, one));
         if (blocking.isEmpty()) {
             return withoutDeadline(context, shortage);
         }

@@ -54,8 +54,7 @@ final class PaymentsGate implements Gate {
     /** If no other node approves, the cause is not the image but, for example, a full mempool or a restore from a backup. */
     private static boolean doOthersApprove(GateContext context) {
         Network network = context.network();
-        return network.masternodes(other -> !context.isNew(other)).stream()
-                .flatMap(other -> network.statusOf(other).stream())
+        return network.statuses(other -> !context.isNew(other))
                 .anyMatch(status -> status.payments().approves());
     }
 
@@ -65,8 +64,7 @@ final class PaymentsGate implements Gate {
      */
     private static boolean isExcused(Network network, NodeStatus status) {
         long notApproving =
-                network.masternodes(network::isVoter).stream()
-                        .flatMap(one -> network.statusOf(one).stream())
+                network.statuses(network::isVoter)
                         .filter(answer -> !answer.payments().approves())
                         .count();
         return status.payments().waitsForBlocks()

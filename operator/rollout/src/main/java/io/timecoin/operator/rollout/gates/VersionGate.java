@@ -105,7 +105,7 @@ final class VersionGate implements Gate {
                 !context.isFinalGate()
                         && silent.compareTo(FIRST_RESPONSE_TIMEOUT) >= 0
                         && !context.network().connections().isSeen(name);
-        if (foreign && !context.network().masternodes(other -> other.health().isSlow()).isEmpty()) {
+        if (foreign && context.network().has(other -> other.health().isSlow())) {
             return slow(
                     context,
                     masternode,
@@ -202,11 +202,8 @@ final class VersionGate implements Gate {
 
     /** Returns the status whose protocol version this node must match, preferably of an unchecked masternode. */
     private static NodeStatus reference(GateContext context, NodeStatus self) {
-        return context
-                .network()
-                .masternodes(other -> context.comparesWithinWave() == context.isNew(other))
-                .stream()
-                .flatMap(other -> context.network().statusOf(other).stream())
+        return context.network()
+                .statuses(other -> context.comparesWithinWave() == context.isNew(other))
                 .findFirst()
                 .orElse(self);
     }

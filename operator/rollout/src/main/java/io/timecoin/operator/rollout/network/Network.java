@@ -168,7 +168,28 @@ public final class Network {
 
     /** Returns the matching masternodes, in order. */
     public List<Masternode> masternodes(Predicate<Masternode> condition) {
-        return masternodes.values().stream().filter(condition).toList();
+        return matching(condition).toList();
+    }
+
+    public Stream<Masternode> matching(Predicate<Masternode> condition) {
+        return masternodes.values().stream().filter(condition);
+    }
+
+    public boolean has(Predicate<Masternode> condition) {
+        return matching(condition).findAny().isPresent();
+    }
+
+    public int count(Predicate<Masternode> condition) {
+        return masternodes(condition).size();
+    }
+
+    public List<String> names(Predicate<Masternode> condition) {
+        return matching(condition).map(Masternode::name).toList();
+    }
+
+    /** Returns the statuses of the masternodes that match and have responded. */
+    public Stream<NodeStatus> statuses(Predicate<Masternode> condition) {
+        return matching(condition).flatMap(one -> statusOf(one).stream());
     }
 
     public Optional<Masternode> find(String name) {

@@ -28,7 +28,7 @@ final class RpcQueue {
         List<Masternode> all =
                 network.masternodes(one -> one.tier() == Tier.NONE && !one.hibernated());
         List<Masternode> outdated = scope.outdated(network).stream().filter(all::contains).toList();
-        int ready = network.masternodes(RpcQueue::servesClients).size();
+        int ready = network.count(RpcQueue::servesClients);
         boolean othersReturn = outdated.stream().anyMatch(one -> !one.ready());
 
         waiting = new ArrayList<>(outdated.stream().filter(Masternode::ready).toList());

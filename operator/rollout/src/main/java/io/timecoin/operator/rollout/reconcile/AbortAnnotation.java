@@ -16,7 +16,7 @@ public final class AbortAnnotation {
 
     private AbortAnnotation() {}
 
-    /** Whether a rollout is in progress, paused or failed, so that masternodes may not run the stable revision. */
+    /** Whether a rollout is in progress, or has failed without a completed rollback, so that masternodes may not run the stable revision. */
     public static boolean isAbortable(RolloutStatus rollout) {
         RolloutPhase phase = RolloutPhase.of(rollout);
         return !(phase instanceof RolloutPhase.Complete

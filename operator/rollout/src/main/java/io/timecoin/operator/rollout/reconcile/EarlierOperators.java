@@ -5,15 +5,40 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.rollout.network.Masternode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Completes a rollout that an operator before 1.6.0 has stored. */
-final class EarlierOperators {
+/** Adapts a rollout that an earlier operator has stored, so that the rest of the state machine knows only today's status. */
+public final class EarlierOperators {
     private EarlierOperators() {}
 
-    /** Returns the proof that it lacks, if any. The waves that the earlier operator has passed count, except for the masternodes that it did not check. After a failure, the status does not tell which those are. */
+    /** Counts the restart requests so far as handled, if the operator recorded none, or ignored them after an abort (before 1.5.0). */
+    public static PartialDecision adoptRestartRequests(ReconcileContext context) {
+        Optional<RolloutStatus> rollout = context.rollout();
+        if (rollout.filter(last -> last.abortedAt() != null && last.servesRestarts() == null)
+                .isPresent()) {
+            return PartialDecision.of(
+                    context, state -> state.coverRestartRequest().serveRestarts());
+        }
+        return rollout.filter(last -> last.restartRequest() == null).isPresent()
+                ? PartialDecision.of(context, RolloutState::coverRestartRequest)
+                : PartialDecision.of(context);
+    }
+
+    /** An operator before 1.6.0 records no decisions. Had it been running, it would have acted on a deadline that is over by more than the allowance. */
+    public static PartialDecision stopOverdueDeadline(
+            ReconcileContext context, Duration allowance) {
+        return context.active()
+                .filter(rollout -> rollout.pausedAt() == null)
+                .map(RolloutStatus::deadlineAt)
+                .filter(deadline -> context.now().isAfter(deadline.plus(allowance)))
+                .map(_ -> PartialDecision.of(context, RolloutState::suspendDeadline))
+                .orElse(PartialDecision.of(context));
+    }
+
+    /** Returns the proof that an operator before 1.6.0 does not store, if it is missing. The waves that it has passed count, except for the masternodes that it did not check. After a failure, the status does not tell which those are. */
     static Optional<ProofStatus> missingProof(RolloutStatus stored, ReconcileInput input) {
         if (stored.proof() != null
                 || stored.step() == RolloutStep.COMPLETE
@@ -30,10 +55,8 @@ final class EarlierOperators {
                 stored.excused().stream()
                         .filter(name -> !stored.lostMasternodes().contains(name))
                         .toList();
-        return Optional.of(
-                ProofStatus.NONE
-                        .withUnproven(Stream.concat(wave.stream(), unchecked).distinct().toList())
-                        .withDownOnStable(downOnStable));
+        List<String> unproven = Stream.concat(wave.stream(), unchecked).distinct().toList();
+        return Optional.of(ProofStatus.NONE.withUnproven(unproven).withDownOnStable(downOnStable));
     }
 
     private static boolean isOnStable(String name, ReconcileInput input) {

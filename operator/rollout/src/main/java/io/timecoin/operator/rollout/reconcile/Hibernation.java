@@ -81,10 +81,7 @@ public final class Hibernation {
         Instant advanced = chain.status().advancedAt();
         Instant from = runs || advanced == null || advanced.isBefore(since) ? since : advanced;
         boolean isOver = now.isAfter(from.plus(spec.rollout().progressDeadline().duration()));
-        return isOver
-                || (runs
-                        && network.masternodes(one -> !one.hibernated() && !network.isLive(one))
-                                .isEmpty());
+        return isOver || (runs && !network.has(one -> !one.hibernated() && !network.isLive(one)));
     }
 
     private static boolean hasCaughtUp(TimeNetworkSpec spec, Network network, Instant now) {

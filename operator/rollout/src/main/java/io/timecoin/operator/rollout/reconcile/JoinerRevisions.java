@@ -41,7 +41,7 @@ public final class JoinerRevisions {
         long others =
                 Stream.concat(
                                 onChange(context).stream(),
-                                network.masternodes(network::isRegistered).stream()
+                                network.matching(network::isRegistered)
                                         .filter(one ->
                                                 isOffStable(context, one)
                                                         || wave.contains(one.name()))
@@ -73,7 +73,7 @@ public final class JoinerRevisions {
     private static boolean waitsForCorrection(ReconcileContext context, Masternode joiner) {
         Network network = context.network();
         return !context.history().stableHasPool(joiner.pool())
-                && network.masternodes(network::isVoter).stream()
+                && network.matching(network::isVoter)
                         .filter(one -> context.proof().unproven().contains(one.name()))
                         .anyMatch(one ->
                                 isOffStable(context, one)

@@ -37,10 +37,7 @@ public final class KnownRules {
 
     /** Returns the record with the newest rule set that its revision knows, once a node of it answers. */
     static RolloutRecord addTo(RolloutRecord past, Network network) {
-        return network
-                .masternodes(one -> past.rules() == null && one.runs(past.revision()))
-                .stream()
-                .flatMap(one -> network.statusOf(one).stream())
+        return network.statuses(one -> past.rules() == null && one.runs(past.revision()))
                 .map(status -> past.withRules(status.rules().known()))
                 .findFirst()
                 .orElse(past);

@@ -97,13 +97,12 @@ public final class Outages {
     public static boolean haveStoppedChain(ReconcileContext context) {
         Network network = context.network();
         int silenced =
-                network.masternodes(one ->
-                                network.isVoter(one)
-                                        && network.liveness(one) == NodeLiveness.UNKNOWN
-                                        && context.proof().unproven().contains(one.name())
-                                        && hadTimeToStart(context, one)
-                                        && isSilent(network, one))
-                        .size();
+                network.count(one ->
+                        network.isVoter(one)
+                                && network.liveness(one) == NodeLiveness.UNKNOWN
+                                && context.proof().unproven().contains(one.name())
+                                && hadTimeToStart(context, one)
+                                && isSilent(network, one));
         return context.input().isHalted() || silenced > network.quorum().faultTolerance();
     }
 

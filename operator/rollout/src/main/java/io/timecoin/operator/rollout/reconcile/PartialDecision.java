@@ -37,6 +37,11 @@ public record PartialDecision(
         return move instanceof Move.Evaluate ? followedBy(part.apply(context)) : this;
     }
 
+    /** Continues with a transition, unless this step has chosen a move. */
+    public PartialDecision thenChange(UnaryOperator<RolloutState> transition) {
+        return then(next -> of(next, transition));
+    }
+
     /** Appends a step that began with the view after this one. */
     public PartialDecision followedBy(PartialDecision later) {
         return new PartialDecision(

@@ -94,7 +94,7 @@ public final class QuorumBudget {
     }
 
     private static Stream<Masternode> notLive(Network network) {
-        return network.masternodes(one -> network.isVoter(one) && !network.isLive(one)).stream();
+        return network.matching(one -> network.isVoter(one) && !network.isLive(one));
     }
 
     /** Describes the quorum, such as {@code quorum: 3 of 4 masternodes live, needs 3; gold-1 (down)}. */

@@ -102,11 +102,7 @@ public final class ReconcileContext {
             return List.of();
         }
         return network()
-                .masternodes(
-                        one -> !one.hasTemplateOf(target) && !history().stableHasPool(one.pool()))
-                .stream()
-                .map(Masternode::name)
-                .toList();
+                .names(one -> !one.hasTemplateOf(target) && !history().stableHasPool(one.pool()));
     }
 
     /** Whether the spec goes back to what has run before; see {@link RevisionHistory#isRevert}. */
@@ -187,13 +183,13 @@ public final class ReconcileContext {
         return covered.isPresent()
                 && current.isPresent()
                 && !covered.equals(current)
-                && !network().masternodes(Masternode::restart).isEmpty();
+                && network().has(Masternode::restart);
     }
 
     /** Whether the rollout's own work is being timed: a wave from its first restart on, or gates that have yet to pass. */
     public boolean isBeingChecked() {
         return current().deadlineAt() != null
-                && !(phase() instanceof RolloutPhase.BeforeWaves)
-                && !(phase() instanceof RolloutPhase.RestartPreflight);
+                && (phase() instanceof RolloutPhase.InWaves
+                        || phase() instanceof RolloutPhase.AtFinalGate);
     }
 }

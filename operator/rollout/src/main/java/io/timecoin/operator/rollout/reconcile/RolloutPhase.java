@@ -14,14 +14,26 @@ import java.util.Optional;
  *                          Wave <-> Hold
  * a failure or an abort -> RollbackWave <-> RollbackFinalGate -> RolledBack
  * a restart that is still requested then -> RestartPreflight -> RollbackWave
- * a failure that is not rolled back -> Paused or Failed
+ * a failure that is not rolled back -> FailedInPlace or Failed
  * }</pre>
  *
  * <p>A change of the spec begins again at {@link Starting}, from any phase.
  */
 public sealed interface RolloutPhase {
+    /** The masternodes move to the revision of the spec. */
+    sealed interface RollingOut extends RolloutPhase {}
+
     /** No masternode has been restarted for this rollout, and its strategy is not chosen yet. */
-    sealed interface BeforeWaves extends RolloutPhase {}
+    sealed interface BeforeWaves extends RollingOut {}
+
+    /** An image checks the settings, before any masternode restarts with them. */
+    sealed interface CheckingSettings extends RolloutPhase {}
+
+    /** Masternodes restart in waves. */
+    sealed interface InWaves extends RolloutPhase {}
+
+    /** The gates check the whole network. */
+    sealed interface AtFinalGate extends RolloutPhase {}
 
     /** The masternodes return to the stable revision, after a failure or an abort. */
     sealed interface RollingBack extends RolloutPhase {}
@@ -33,25 +45,25 @@ public sealed interface RolloutPhase {
     record Starting() implements BeforeWaves {}
 
     /** The new image checks the settings of each changed pool. */
-    record Preflight(PreflightStatus checks) implements BeforeWaves {}
+    record Preflight(PreflightStatus checks) implements BeforeWaves, CheckingSettings {}
 
     /** A wave of masternodes is planned, restarted or checked by the gates. */
-    record Wave() implements RolloutPhase {}
+    record Wave() implements RollingOut, InWaves {}
 
     /** The canaries run the change until the soak has ended, or somebody promotes it. */
-    record Hold(HoldStatus hold) implements RolloutPhase {}
+    record Hold(HoldStatus hold) implements RollingOut, InWaves {}
 
     /** No wave is left, and the gates check the whole network. */
-    record FinalGate() implements RolloutPhase {}
+    record FinalGate() implements RollingOut, AtFinalGate {}
 
     /** The stable revision's image checks the settings, before a requested restart on it. */
-    record RestartPreflight(PreflightStatus checks) implements RollingBack {}
+    record RestartPreflight(PreflightStatus checks) implements RollingBack, CheckingSettings {}
 
     /** A wave of masternodes returns to the stable revision, or restarts on it. */
-    record RollbackWave() implements RollingBack {}
+    record RollbackWave() implements RollingBack, InWaves {}
 
     /** All have returned, and the gates check the whole network. */
-    record RollbackFinalGate() implements RollingBack {}
+    record RollbackFinalGate() implements RollingBack, AtFinalGate {}
 
     /** Every gate has passed, and the revision is the stable one. */
     record Complete() implements Ended {}
@@ -59,8 +71,8 @@ public sealed interface RolloutPhase {
     /** The stable revision runs again, after a failure or, if {@code isAborted}, the abort annotation. */
     record RolledBack(boolean isAborted) implements Ended {}
 
-    /** It has failed, and leaves the masternodes as they are for a person to look at. */
-    record Paused() implements Ended {}
+    /** It has failed, and leaves the masternodes as they are for a person to look at. The status calls this {@code Paused}. */
+    record FailedInPlace() implements Ended {}
 
     /** It has failed with nothing to return to, or its rollback has failed too. */
     record Failed() implements Ended {}
@@ -78,7 +90,7 @@ public sealed interface RolloutPhase {
             case FINAL_GATE_OF_ROLLBACK -> new RollbackFinalGate();
             case COMPLETE -> new Complete();
             case ROLLED_BACK -> new RolledBack(rollout.abortedAt() != null);
-            case PAUSED -> new Paused();
+            case PAUSED -> new FailedInPlace();
             case FAILED -> new Failed();
         };
     }

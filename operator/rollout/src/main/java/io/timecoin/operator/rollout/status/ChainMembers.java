@@ -76,7 +76,7 @@ final class ChainMembers {
         }
         List<ObservedVoter> all =
                 Stream.concat(
-                                network.masternodes(network::isVoter).stream()
+                                network.matching(network::isVoter)
                                         .flatMap(one -> own(network, one).stream()),
                                 network.externalVoters().stream().map(ChainMembers::other))
                         .toList();
@@ -92,7 +92,7 @@ final class ChainMembers {
                                 .toList(),
                         rules(network, all))
                 .withSeats(
-                        network.masternodes(network::isRegistered).size(),
+                        network.count(network::isRegistered),
                         SeatListing.of(network, endorsed).orElse(null));
     }
 

@@ -121,7 +121,7 @@ record DiskCondition(Network network, TimeNetworkStatus previous) {
                                                         .isPresent())
                                 .orElse(true);
         List<String> names =
-                network.masternodes(isUnknown).stream()
+                network.matching(isUnknown)
                         .map(Masternode::name)
                         .filter(namesIn(warning)::contains)
                         .toList();

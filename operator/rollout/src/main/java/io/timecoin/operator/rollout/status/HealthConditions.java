@@ -170,7 +170,7 @@ record HealthConditions(ReconcileContext context, Network network) {
                                 rollout.reason() == ConditionReason.FAILED
                                         || rollout.reason() == ConditionReason.PAUSED);
         List<String> down =
-                network.masternodes(one -> network.liveness(one) == NodeLiveness.DOWN).stream()
+                network.matching(one -> network.liveness(one) == NodeLiveness.DOWN)
                         .map(HealthConditions::nameWithProgress)
                         .toList();
         Optional<String> lastCopies = context.input().workloads().lastCopies();

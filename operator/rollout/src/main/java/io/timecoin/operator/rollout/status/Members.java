@@ -34,9 +34,7 @@ final class Members {
         Duration interval = context.input().blockInterval();
         MemberTemplates templates = new MemberTemplates(context);
         boolean all = network.masternodes().size() <= FULL_LIST_LIMIT;
-        return network
-                .masternodes(one -> all || !isHealthy(network, one, revision, interval))
-                .stream()
+        return network.matching(one -> all || !isHealthy(network, one, revision, interval))
                 .map(one -> toStatus(network, one, templates))
                 .toList();
     }
@@ -47,11 +45,7 @@ final class Members {
      * @param interval the block interval
      */
     static List<String> silent(Network network, Duration interval) {
-        return network
-                .masternodes(one -> network.isLive(one) && isSilent(network, one, interval))
-                .stream()
-                .map(Masternode::name)
-                .toList();
+        return network.names(one -> network.isLive(one) && isSilent(network, one, interval));
     }
 
     /** Whether too few voters approve payments, even if all that the operator cannot poll do. */
@@ -92,7 +86,7 @@ final class Members {
     /** Describes how many voters approve payments, and why the others do not. */
     static String describeApprovers(Network network) {
         List<String> others =
-                network.masternodes(network::isVoter).stream()
+                network.matching(network::isVoter)
                         .flatMap(one ->
                                 network
                                         .statusOf(one)
@@ -109,8 +103,7 @@ final class Members {
     }
 
     private static long approving(Network network) {
-        return network.masternodes(network::isVoter).stream()
-                .flatMap(one -> network.statusOf(one).stream())
+        return network.statuses(network::isVoter)
                 .filter(answer -> notApprovingReason(network, answer).isEmpty())
                 .count();
     }
@@ -140,7 +133,7 @@ final class Members {
         Duration enough = interval.multipliedBy(SILENT_BLOCKS + 1L);
         return network.isVoter(masternode)
                 && hasRunFor(network, masternode, enough)
-                && network.masternodes(other -> !other.equals(masternode)).stream()
+                && network.matching(other -> !other.equals(masternode))
                         .anyMatch(other -> hasRunFor(network, other, enough))
                 && network.height() - lastSigned(network, masternode) > SILENT_BLOCKS;
     }

@@ -41,13 +41,10 @@ final class Phases {
 
     private static Phase of(ReconcileContext context, RolloutStatus rollout) {
         return switch (RolloutPhase.of(rollout)) {
-            case RolloutPhase.BeforeWaves _,
-                    RolloutPhase.Wave _,
-                    RolloutPhase.Hold _,
-                    RolloutPhase.FinalGate _ ->
+            case RolloutPhase.RollingOut _ ->
                     context.stable().isEmpty() ? Phase.BOOTSTRAPPING : Phase.ROLLING_OUT;
             case RolloutPhase.RollingBack _ -> Phase.ROLLING_BACK;
-            case RolloutPhase.Paused _ -> Phase.PAUSED;
+            case RolloutPhase.FailedInPlace _ -> Phase.PAUSED;
             case RolloutPhase.Failed _ -> Phase.DEGRADED;
             case RolloutPhase.Complete _, RolloutPhase.RolledBack _ -> whileIdle(context);
         };
@@ -64,7 +61,7 @@ final class Phases {
     static String summary(RolloutStatus rollout) {
         String wave = rollout.wave() + "/" + rollout.waves();
         return switch (RolloutPhase.of(rollout)) {
-            case RolloutPhase.Preflight _, RolloutPhase.RestartPreflight _ -> "preflight";
+            case RolloutPhase.CheckingSettings _ -> "preflight";
             case RolloutPhase.Starting _, RolloutPhase.Wave _ ->
                     rollout.wave() == 0 ? "before wave 1" : "wave " + wave;
             case RolloutPhase.Hold _ -> "wave " + wave + ", held";
@@ -73,7 +70,7 @@ final class Phases {
                     (RolloutPhase.restartPreflight(rollout).isPresent() ? "restart " : "rollback ")
                             + wave;
             case RolloutPhase.RollbackFinalGate _ -> "final gate of rollback";
-            case RolloutPhase.Paused _ -> "paused";
+            case RolloutPhase.FailedInPlace _ -> "paused";
             case RolloutPhase.Complete _ -> "complete";
             case RolloutPhase.RolledBack(boolean isAborted) ->
                     isAborted ? "aborted" : "rolled back";

@@ -82,11 +82,7 @@ final class RolloutCondition {
 
     private static ConditionReason reason(RolloutStatus rollout, WaitReason waitReason) {
         return switch (RolloutPhase.of(rollout)) {
-            case RolloutPhase.BeforeWaves _,
-                    RolloutPhase.Wave _,
-                    RolloutPhase.Hold _,
-                    RolloutPhase.FinalGate _,
-                    RolloutPhase.RollingBack _ ->
+            case RolloutPhase.RollingOut _, RolloutPhase.RollingBack _ ->
                     switch (waitReason) {
                         case IN_PROGRESS -> ConditionReason.IN_PROGRESS;
                         case PAUSED -> ConditionReason.PAUSED;
@@ -101,7 +97,7 @@ final class RolloutCondition {
                         case VOLUME_LOST -> ConditionReason.VOLUME_LOST;
                         case NOT_A_MASTERNODE -> ConditionReason.NOT_A_MASTERNODE;
                     };
-            case RolloutPhase.Paused _ -> ConditionReason.PAUSED;
+            case RolloutPhase.FailedInPlace _ -> ConditionReason.PAUSED;
             case RolloutPhase.Complete _ -> ConditionReason.AS_EXPECTED;
             case RolloutPhase.RolledBack _ -> ConditionReason.ROLLED_BACK;
             case RolloutPhase.Failed _ -> ConditionReason.FAILED;
@@ -126,12 +122,12 @@ final class RolloutCondition {
                                     Phases.summary(rollout),
                                     waitingFor,
                                     RolloutText.failure(rollout));
-            case RolloutPhase.Paused _
+            case RolloutPhase.FailedInPlace _
                     when context.stable().isPresent()
                             && !context.history().isStable(rollout.revision()) ->
                     RolloutText.failure(rollout)
                             + "; run timenet rollback, change the spec, or set rollout.restartAt to retry";
-            case RolloutPhase.Paused _, RolloutPhase.Failed _ ->
+            case RolloutPhase.FailedInPlace _, RolloutPhase.Failed _ ->
                     RolloutText.failure(rollout)
                             + "; change the spec, or set rollout.restartAt to retry";
             case RolloutPhase.RolledBack _, RolloutPhase.Complete _ ->
@@ -150,10 +146,7 @@ final class RolloutCondition {
     }
 
     private static String pendingRestart(ReconcileContext context, RolloutStatus rollout) {
-        List<String> names =
-                context.network().masternodes(Masternode::restart).stream()
-                        .map(Masternode::name)
-                        .toList();
+        List<String> names = context.network().names(Masternode::restart);
         if (names.isEmpty() || RolloutPhase.isActive(rollout)) {
             return "";
         }

@@ -139,7 +139,7 @@ record ScalingCondition(ReconcileContext context, ReconcileInput input, Network 
     }
 
     private int size(String pool) {
-        return network.masternodes(one -> one.pool().equals(pool)).size();
+        return network.count(one -> one.pool().equals(pool));
     }
 
     /** Explains why the admission rule prevents a pool from reaching its replica count. */

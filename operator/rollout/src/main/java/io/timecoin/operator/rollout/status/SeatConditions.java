@@ -133,10 +133,8 @@ record SeatConditions(Network network, Instant now) {
     /** Voters that are down, and for longer than a restart takes: no own node counts them as active. */
     private List<String> absentVoters() {
         Stream<String> own =
-                network
-                        .masternodes(one ->
+                network.matching(one ->
                                 network.isVoter(one) && network.liveness(one) == NodeLiveness.DOWN)
-                        .stream()
                         .filter(one ->
                                 network.nodeId(one).filter(network.activity()::isActive).isEmpty())
                         .filter(one -> !isStarting(one))

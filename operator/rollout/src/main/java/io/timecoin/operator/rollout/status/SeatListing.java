@@ -35,7 +35,7 @@ final class SeatListing {
             return Optional.empty();
         }
         Map<String, String> own =
-                network.masternodes(network::isStandby).stream()
+                network.matching(network::isStandby)
                         .collect(
                                 Collectors.toMap(
                                         one -> network.nodeId(one).orElseThrow(),

@@ -87,8 +87,7 @@ public final class StatusBuilder {
 
     /** Returns the version that the revision's nodes report, or the image tag while none responds. */
     private static String version(Network network, Revision revision) {
-        return network.masternodes(one -> one.runs(revision.id())).stream()
-                .flatMap(one -> network.statusOf(one).stream())
+        return network.statuses(one -> one.runs(revision.id()))
                 .map(NodeStatus::version)
                 .filter(revision::mayReport)
                 .findFirst()
@@ -105,13 +104,13 @@ public final class StatusBuilder {
                 context.input().spec().masternodes().stream()
                         .mapToInt(MasternodePool::replicas)
                         .sum();
-        int ready = network.masternodes(Masternode::ready).size();
+        int ready = network.count(Masternode::ready);
         return new MasternodeCounts(
                 desired,
                 ready,
-                network.masternodes(network::isLive).size(),
+                network.count(network::isLive),
                 network.head().map(status -> status.consensus().activeMasternodes()).orElse(0),
-                network.masternodes(one -> one.runs(context.input().desired().id())).size(),
+                network.count(one -> one.runs(context.input().desired().id())),
                 ready + "/" + desired);
     }
 

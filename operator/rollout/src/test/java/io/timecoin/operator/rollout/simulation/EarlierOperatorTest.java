@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
@@ -81,16 +80,12 @@ class EarlierOperatorTest {
 
     private static void storeAsEarlierOperator(
             ObservedRollout rollout, UnaryOperator<RolloutStatus.Builder> change) {
-        FakeOperator operator = rollout.scenario.operator;
-        FakeOperator.Read read = operator.read();
         RolloutStatus earlier =
                 change.apply(rollout.scenario.rollout().toBuilder())
                         .proof(null)
                         .timers(null)
                         .rebuilds(List.of())
                         .build();
-        Decision decision = operator.decide(rollout.scenario.resource(), read);
-        operator.store(
-                read, decision.withStatus(read.status().toBuilder().rollout(earlier).build()));
+        rollout.scenario.operator.replaceRollout(earlier);
     }
 }

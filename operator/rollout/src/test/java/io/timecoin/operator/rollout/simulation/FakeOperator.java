@@ -147,6 +147,13 @@ public final class FakeOperator {
         return true;
     }
 
+    /** Puts this rollout into the stored status, as another operator would have. */
+    void replaceRollout(RolloutStatus rollout) {
+        storedJson = write(stored.toBuilder().rollout(rollout).build());
+        stored = parse(storedJson);
+        storedVersion++;
+    }
+
     private static boolean endsRollout(RolloutEvent event) {
         return event.reason() == EventReason.ROLLOUT_COMPLETE
                 || event.reason() == EventReason.ROLLED_BACK;

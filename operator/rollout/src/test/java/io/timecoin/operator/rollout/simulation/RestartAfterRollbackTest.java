@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.Preflight;
 import io.timecoin.operator.rollout.network.PreflightResult;
@@ -14,7 +12,6 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.AbortAnnotation;
 import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,10 +136,7 @@ class RestartAfterRollbackTest {
     }
 
     private void assertNothingRestartsFrom(RolloutStatus stored) {
-        TimeNetworkStatus left = scenario.status().toBuilder().rollout(stored).build();
-        scenario.operator.store(
-                scenario.operator.read(),
-                new Decision(List.of(), left, List.of(), Duration.ZERO, Optional.empty()));
+        scenario.operator.replaceRollout(stored);
 
         scenario.run(Duration.ofSeconds(20));
         scenario.network.delete("gold-0", true);

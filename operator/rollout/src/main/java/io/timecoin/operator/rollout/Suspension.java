@@ -13,13 +13,13 @@ import java.util.Optional;
  * copies of the chain, and before its maintenance window opens. No
  * masternode is replaced, deadlines are suspended, and the status shows the plan.
  */
-final class PausedRollout {
+final class Suspension {
     static final String LASTING_COPY =
             "a volume that keeps the chain, which the condition VolumesMatch explains";
 
-    private PausedRollout() {}
+    private Suspension() {}
 
-    static PartialDecision holdIfPaused(ReconcileContext context) {
+    static PartialDecision ifRequired(ReconcileContext context) {
         boolean mustNotStop = context.input().workloads().lastCopies().isPresent();
         if (!context.isPaused() && !mustNotStop) {
             return PartialDecision.of(context);
@@ -28,12 +28,12 @@ final class PausedRollout {
             return RolloutEnd.settle(context);
         }
         return mustNotStop
-                ? hold(context, LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
-                : hold(context, PauseText.END, false);
+                ? suspend(context, LASTING_COPY, false).because(WaitReason.VOLUME_LOST)
+                : suspend(context, PauseText.END, false);
     }
 
     /** Keeps a due rollout from beginning while the window is closed. */
-    static PartialDecision holdForWindow(ReconcileContext context) {
+    static PartialDecision untilWindow(ReconcileContext context) {
         Optional<String> opening =
                 MaintenanceWindow.opening(context, context.input().desired().id());
         return opening.isEmpty()
@@ -47,12 +47,12 @@ final class PausedRollout {
     }
 
     /** Suspends the rollout during hibernation. A completed one is not finalized, because no node is running. */
-    static PartialDecision holdForHibernation(ReconcileContext context) {
+    static PartialDecision forHibernation(ReconcileContext context) {
         return Preflight.cancel(context)
-                .then(next -> hold(next, "the network to resume", context.stable().isPresent()));
+                .then(next -> suspend(next, "the network to resume", context.stable().isPresent()));
     }
 
-    private static PartialDecision hold(ReconcileContext context, String what, boolean resumes) {
+    private static PartialDecision suspend(ReconcileContext context, String what, boolean resumes) {
         WaitReason reason =
                 context.input().spec().rollout().paused()
                         ? WaitReason.PAUSED
