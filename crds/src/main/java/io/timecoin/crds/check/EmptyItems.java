@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds list items without a value, which the schema cannot where it leaves a part open, as for init containers. */
+/** Finds empty list items. The schema misses them in free-form parts, such as init containers. */
 final class EmptyItems {
     private EmptyItems() {}
 

@@ -54,6 +54,7 @@ final class NewAddress extends WalletSubcommand {
             requireRoom(file.wallet());
             if (!offline) {
                 skipUsed(file);
+                // The skipped addresses count towards the limit too.
                 requireRoom(file.wallet());
             }
             int before = file.wallet().derived();

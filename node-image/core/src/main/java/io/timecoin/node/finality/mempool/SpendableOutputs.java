@@ -59,7 +59,7 @@ public final class SpendableOutputs {
         return transaction.spends().stream().allMatch(spend -> available(spend).isPresent());
     }
 
-    /** Returns an output that is available, or will be once its mempool transaction is certified. Anybody can invent an orphan. */
+    /** Returns an output that is available, or will be once its mempool transaction is certified. Outputs of orphans are excluded, because their inputs are unchecked and anyone can forge them. */
     public Optional<Utxo> availableOrPending(OutPoint outpoint) {
         return mempool.uncertifiedOutput(outpoint)
                 .filter(_ -> !orphans.contains(outpoint.txid()))

@@ -37,16 +37,16 @@ public final class StoreCodec {
         return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(height).array());
     }
 
-    public static long toHeight(Bytes image) {
-        return exactly(image, Long.BYTES).getLong();
+    public static long toHeight(Bytes encoded) {
+        return exactly(encoded, Long.BYTES).getLong();
     }
 
     public static Bytes ofFormat(int format) {
         return LittleEndian.u32(format);
     }
 
-    public static int toFormat(Bytes image) {
-        return exactly(image, FORMAT_LENGTH).order(ByteOrder.LITTLE_ENDIAN).getInt();
+    public static int toFormat(Bytes encoded) {
+        return exactly(encoded, FORMAT_LENGTH).order(ByteOrder.LITTLE_ENDIAN).getInt();
     }
 
     /** Encodes height, hash, timestamp and accumulator. */
@@ -59,9 +59,9 @@ public final class StoreCodec {
                 .toBytes();
     }
 
-    public static ChainState toHead(Bytes image) {
+    public static ChainState toHead(Bytes encoded) {
         return BincodeReader.readAll(
-                image,
+                encoded,
                 in ->
                         new ChainState(
                                 in.u64(),
@@ -83,9 +83,9 @@ public final class StoreCodec {
                 .toBytes();
     }
 
-    public static CommitCertificate toCertificate(Bytes image) {
+    public static CommitCertificate toCertificate(Bytes encoded) {
         return BincodeReader.readAll(
-                image,
+                encoded,
                 in ->
                         new CommitCertificate(
                                 in.u64(),
@@ -115,8 +115,8 @@ public final class StoreCodec {
         return out.toBytes();
     }
 
-    public static Map<PublicKey, Duration> toAbsences(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
+    public static Map<PublicKey, Duration> toAbsences(Bytes encoded) {
+        BincodeReader in = new BincodeReader(encoded);
         Map<PublicKey, Duration> absences = new TreeMap<>();
         while (in.hasRemaining()) {
             absences.put(in.publicKey(), Duration.ofSeconds(in.u64()));
@@ -124,11 +124,11 @@ public final class StoreCodec {
         return absences;
     }
 
-    private static ByteBuffer exactly(Bytes image, int length) {
-        if (image.length() != length) {
+    private static ByteBuffer exactly(Bytes encoded, int length) {
+        if (encoded.length() != length) {
             throw new IllegalArgumentException(
-                    image.length() + " bytes where " + length + " should be");
+                    encoded.length() + " bytes where " + length + " should be");
         }
-        return ByteBuffer.wrap(image.toArray());
+        return ByteBuffer.wrap(encoded.toArray());
     }
 }

@@ -13,7 +13,7 @@ record EgressProxy(String host, int port) {
     private static final Pattern URL =
             Pattern.compile("http://([A-Za-z0-9][-.A-Za-z0-9]*|\\[[0-9A-Fa-f:]+]):(\\d{1,5})/?");
 
-    /** The refusal does not quote the URL, which may have a password. */
+    /** Parses a proxy URL. The error message omits the URL, which may contain a password. */
     static EgressProxy parse(String url) {
         Matcher parts = URL.matcher(url);
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > Location.MAX_PORT) {
