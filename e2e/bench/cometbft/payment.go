@@ -31,7 +31,7 @@ const (
 var (
 	errForm      = errors.New("the payment is malformed")
 	errNoCoin    = errors.New("the coin does not exist or is spent")
-	errConflict     = errors.New("another payment spends the coin and came first")
+	errConflict  = errors.New("another payment spends the coin and came first")
 	errOwner     = errors.New("the coin belongs to another key")
 	errAmount    = errors.New("the coin does not cover outputs and fee")
 	errSignature = errors.New("the signature is invalid")
