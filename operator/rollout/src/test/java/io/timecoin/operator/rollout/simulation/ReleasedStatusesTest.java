@@ -96,12 +96,14 @@ class ReleasedStatusesTest {
     @ParameterizedTest
     @EnumSource(names = {"UPGRADING", "FINAL_GATE", "ROLLING_BACK", "FINAL_GATE_OF_ROLLBACK"})
     void aLeftoverPreflightAndHoldBlockNoStep(RolloutStep step) {
-        ObservedRollout rollout =
-                new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD).untilChanged(2);
+        ObservedRollout rollout = new ObservedRollout(voters(4, "2s")).upgrade(Behaviour.GOOD);
+        rollout.scenario.tick();
+        rollout.until(() -> !rollout.scenario.rollout().upgrading().isEmpty());
         Instant now = rollout.network.now();
         rollout.scenario.operator.replaceRollout(
                 Release.V1_1.store(rollout.scenario.rollout()).toBuilder()
                         .step(step)
+                        .upgrading(List.of())
                         .preflight(
                                 new PreflightStatus(
                                         PreflightStep.RUNNING, List.of("gold"), now, null, null))
