@@ -40,7 +40,7 @@ import java.util.function.Predicate;
 
 /**
  * Simulates a peer that keeps what the other voters sign. After a rewind it shows each node, whenever that connects or commits a block, the
- * messages of the dropped branch that fit its height and voter set. It spares a node that cannot know of the rewind (recovery.md, Rewinds).
+ * messages of the dropped branch that fit its height and voter set. It spares a node that cannot know of the rewind (rewind.md, How a rewind works).
  */
 public final class DroppedBranch implements NetworkObserver {
     /** What it replays. A run has only some kinds, so that a node that falls for one does not hide the others. */

@@ -72,7 +72,7 @@ public final class NetworkHistory {
         of(node).forgetVotes();
     }
 
-    /** Whether the node was not rewound itself, and has no block of the new branch. It then cannot know of the rewind (recovery.md, Rewinds). */
+    /** Whether the node was not rewound itself, and has no block of the new branch. It then cannot know of the rewind (rewind.md, How a rewind works). */
     public boolean mayMissRewind(VirtualNode node) {
         return of(node).height() <= rewoundTo && !node.disk().awaitsRewindBlock();
     }

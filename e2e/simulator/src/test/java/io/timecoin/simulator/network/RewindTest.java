@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Four voters of a closed chain are rewound to a backup (recovery.md, Rewinds). */
+/** Four voters of a closed chain are rewound to a backup (rewind.md, How a rewind works). */
 class RewindTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

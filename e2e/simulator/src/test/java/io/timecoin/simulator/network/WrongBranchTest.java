@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A node that is not on its voters' branch notices, and leads no other node there (recovery.md, Rewinds). */
+/** A node that is not on its voters' branch notices, and leads no other node there (rewind.md, How a rewind works). */
 class WrongBranchTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -19,7 +19,7 @@ import io.timecoin.node.wire.ConsensusMessage;
 import java.util.Optional;
 
 /**
- * Takes a rewound node to its new branch (recovery.md, Rewinds). The voters decide a rewind block by ordinary consensus. All rewinds share one
+ * Takes a rewound node to its new branch (rewind.md, How a rewind works). The voters decide a rewind block by ordinary consensus. All rewinds share one
  * voting ID for that, so this class keeps the messages of an earlier rewind from the same backup out of it.
  */
 record RewindDriver(

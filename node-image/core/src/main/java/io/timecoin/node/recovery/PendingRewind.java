@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Marks a store that was restored with {@code --rewind}, until the chain has the rewind block that begins the new
- * branch (recovery.md, Rewinds).
+ * branch (rewind.md, How a rewind works).
  *
  * @param head the height of the store's head at the restore. An older release ignores this mark, so the mark is void
  *     once such a release has added a block

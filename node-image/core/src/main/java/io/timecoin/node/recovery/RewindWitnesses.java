@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The voters that have told this node that the chain was rewound, and that its own blocks are on the dropped branch
- * (recovery.md, Rewinds). They are stored, so that the node still distrusts its old certificates after a restart.
+ * (rewind.md, How a rewind works). They are stored, so that the node still distrusts its old certificates after a restart.
  *
  * @param voters empty unless they are enough to include an honest one
  */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * The rule set, and the optional motion or rewind, that a leader chooses for its block (rule-sets.md).
  *
  * @param rules the rule set of this block and later ones
- * @param rewind in a rewind block, the number of the voter set that it begins (recovery.md, Rewinds)
+ * @param rewind in a rewind block, the number of the voter set that it begins (rewind.md, How a rewind works)
  */
 public record BlockTerms(RuleSet rules, Optional<Motion> motion, Optional<Long> rewind) {
     private static final String REWIND = "rewind/1 ";

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 
 /**
- * The part of a chain since its latest rewind (recovery.md, Rewinds). Each branch has voter set numbers and a voting ID of its own, so
+ * The part of a chain since its latest rewind (rewind.md, How a rewind works). Each branch has voter set numbers and a voting ID of its own, so
  * nothing that was signed on a dropped one is valid on it.
  *
  * @param height of the rewind block; 0 for a chain that was never rewound

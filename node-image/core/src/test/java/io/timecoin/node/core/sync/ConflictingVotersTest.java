@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many voters must report another branch before a node believes them (recovery.md, Rewinds). */
+/** How many voters must report another branch before a node believes them (rewind.md, How a rewind works). */
 @ParameterizedClass(name = "{1} of {0} voters")
 @CsvSource({"3, 2", "4, 2", "6, 3", "7, 3", "13, 5", "100, 34"})
 class ConflictingVotersTest {

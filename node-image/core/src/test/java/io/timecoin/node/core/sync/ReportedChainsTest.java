@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many voters a marked node needs before it takes their word (recovery.md, Rewinds). A peer without a seat never counts. */
+/** How many voters a marked node needs before it takes their word (rewind.md, How a rewind works). A peer without a seat never counts. */
 @ParameterizedClass(name = "{0} voters, with a seat: {1}")
 @CsvSource({
     "4, true, 2, 2, 2",

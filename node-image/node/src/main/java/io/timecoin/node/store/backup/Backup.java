@@ -162,7 +162,7 @@ public final class Backup {
 
     /**
      * Declares that the key has signed and approved nothing beyond this store, so that it votes for a rewind block
-     * immediately. Otherwise masternodes that all start from a backup would wait for each other's blocks (backups.md, Rewind a chain).
+     * immediately. Otherwise masternodes that all start from a backup would wait for each other's blocks (rewind.md).
      *
      * @return the height from which the chain continues
      */
