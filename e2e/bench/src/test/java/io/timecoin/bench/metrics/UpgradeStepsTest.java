@@ -60,7 +60,7 @@ class UpgradeStepsTest {
 
     @Test
     void withoutDrainsTheMultipleIsThatOfTheGateWindows() {
-        assertThat(UpgradeSteps.multiple(Duration.ofSeconds(120), Duration.ZERO, 4, STABLE_FOR))
+        assertThat(UpgradeSteps.multiple(Duration.ofMinutes(2), Duration.ZERO, 4, STABLE_FOR))
                 .isEqualTo(3.0);
     }
 

@@ -247,7 +247,7 @@ class GeneratedScenarioTest {
                                     "only a later branch conflicts",
                                     "node.core.sync.ConflictingVoters",
                                     "check",
-                                    new Defect.CallReturns("isAcrossRewind", false),
+                                    new Defect.CallReturns("standsByEarlierBranch", false),
                                     Scenario.GENERATED,
                                     "a rehearsal's blocks notices"),
                             Feature.REHEARSAL),
