@@ -8,13 +8,16 @@ import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.StopMessage;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.simulator.history.NetworkHistory;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Alters some of a voter's messages, and replays old ones that it has sent or received. It holds its own key and an outsider's. */
@@ -29,15 +32,25 @@ public final class Forger {
     private final ConsensusForger consensus;
     private final FinalityForger finality;
     private final SortedMap<String, List<Message>> memory = new TreeMap<>();
+    private final Predicate<ConnectionId> mayMissRewind;
     private boolean isStopped;
 
     private Forger(
+            NetworkHistory history,
             VirtualNetwork network,
             VirtualNode node,
             Random random,
             Supplier<List<Transaction>> unpublished) {
         Forgeries forgeries = new Forgeries(node, network.keys().signer("stranger"), random);
         this.random = random;
+        this.mayMissRewind =
+                to ->
+                        network.up().stream()
+                                .filter(history::mayMissRewind)
+                                .anyMatch(peer ->
+                                        network.links()
+                                                .connection(node, peer)
+                                                .equals(Optional.of(to)));
         this.consensus = new ConsensusForger(node, network.genesis(), forgeries);
         this.finality = new FinalityForger(node, network.genesis().hash(), forgeries, unpublished);
     }
@@ -48,11 +61,12 @@ public final class Forger {
      * @param unpublished payments that no honest node has locked, which it reports as locked
      */
     public static Forger corrupt(
+            NetworkHistory history,
             VirtualNetwork network,
             VirtualNode node,
             Random random,
             Supplier<List<Transaction>> unpublished) {
-        Forger forger = new Forger(network, node, random, unpublished);
+        Forger forger = new Forger(history, network, node, random, unpublished);
         node.corrupt(forger::tamper, forger::received);
         return forger;
     }
@@ -80,7 +94,12 @@ public final class Forger {
                                 : consensus.tamper(honest, to));
         if (!memory.isEmpty() && isReplayed(honest) && random.nextInt(REPLAY_ODDS) == 0) {
             List<Message> kind = List.copyOf(memory.values()).get(random.nextInt(memory.size()));
-            sent.add(kind.get(random.nextInt(kind.size())));
+            Message replayed = kind.get(random.nextInt(kind.size()));
+            // Only a trusted block keeps such a node off the dropped branch (rewind.md, A node
+            // follows the dropped branch).
+            if (!mayMissRewind.test(to)) {
+                sent.add(replayed);
+            }
         }
         return sent;
     }

@@ -300,7 +300,11 @@ final class GeneratedScenario {
         if (has(Feature.FORGER)) {
             Forger forger =
                     Forger.corrupt(
-                            network, liar, new Random(random.nextLong()), payer::unpublished);
+                            simulation.history(),
+                            network,
+                            liar,
+                            new Random(random.nextLong()),
+                            payer::unpublished);
             stopLying.add(forger::stop);
         }
         if (has(Feature.LIAR)) {
