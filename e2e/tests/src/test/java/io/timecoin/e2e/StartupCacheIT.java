@@ -35,7 +35,7 @@ class StartupCacheIT {
 
     @TempDir static Path folder = Path.of("");
 
-    private enum Damage {
+    enum Damage {
         MISSING,
         EMPTY,
         TRUNCATED,
