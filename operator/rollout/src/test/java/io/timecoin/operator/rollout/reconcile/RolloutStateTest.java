@@ -33,7 +33,7 @@ class RolloutStateTest {
     private static final String IN_PROGRESS = FORWARD + BACK;
     private static final String ANY = IN_PROGRESS + FAILED + "Complete RolledBack";
 
-    private record Transition(String name, String phases, UnaryOperator<RolloutState> make) {
+    record Transition(String name, String phases, UnaryOperator<RolloutState> make) {
         @Override
         public String toString() {
             return name;
