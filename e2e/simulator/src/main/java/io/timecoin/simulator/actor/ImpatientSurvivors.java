@@ -151,9 +151,7 @@ public final class ImpatientSurvivors {
 
     private RecoveryAnswer ask(VirtualNode node, RecoveryRequest request) {
         if (random.nextInt(4) == 0) {
-            VirtualNode restarted = any(nodes);
-            restarted.crash();
-            network.start(restarted);
+            network.restart(any(nodes));
             network.run(Duration.ofMillis(random.nextInt(MAX_PAUSE_MILLIS)));
         }
         RecoveryAnswer answer = node.requestRecovery(request);

@@ -88,7 +88,7 @@ public final class OpenChain {
 
     /** Adds a node with its own key, without starting it. */
     public VirtualNode add(String name) {
-        VirtualNode node = network.add(network.keys().signer(name));
+        VirtualNode node = network.add(name);
         configure(node);
         return node;
     }

@@ -5,7 +5,6 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.simulator.network.VirtualNetwork;
@@ -149,7 +148,7 @@ public final class Spender {
         List<Transaction> conflicts = List.of(payment(coin), payment(coin));
         conflicts.forEach(conflicting -> transactions.put(conflicting.txid(), conflicting));
         for (VirtualNode node : network.up()) {
-            node.deliver(new NodeEvent.Submitted(0, conflicts.get(misled.contains(node) ? 1 : 0)));
+            node.submit(conflicts.get(misled.contains(node) ? 1 : 0));
         }
         return conflicts.stream().map(Transaction::txid).toList();
     }
@@ -177,14 +176,14 @@ public final class Spender {
         transactions.put(transaction.txid(), transaction);
         List<VirtualNode> up = network.up();
         if (!up.isEmpty()) {
-            up.get(random.nextInt(up.size())).deliver(new NodeEvent.Submitted(0, transaction));
+            up.get(random.nextInt(up.size())).submit(transaction);
         }
     }
 
     /** The same, to each of these nodes that is running. */
     void submit(Transaction transaction, List<VirtualNode> nodes) {
         transactions.put(transaction.txid(), transaction);
-        nodes.forEach(node -> node.deliver(new NodeEvent.Submitted(0, transaction)));
+        nodes.forEach(node -> node.submit(transaction));
     }
 
     private Transaction payment(Utxo coin) {

@@ -118,8 +118,7 @@ public final class FaultInjector {
         if (losses.stream().noneMatch(SplitVotes.class::isInstance)) {
             lose(new SplitVotes(network, random), SPLIT_VOTES_FOR);
         } else {
-            restarted.crash();
-            network.start(restarted);
+            network.restart(restarted);
         }
     }
 

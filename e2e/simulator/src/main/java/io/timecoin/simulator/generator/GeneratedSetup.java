@@ -70,7 +70,7 @@ public final class GeneratedSetup {
 
     /** Adds a stopped node, which accepts the recoveries that the first node has accepted. */
     public VirtualNode add(String name) {
-        VirtualNode node = network.add(network.keys().signer(name));
+        VirtualNode node = network.add(name);
         configure(node);
         node.config().configure(network.node(0).config().sync());
         return node;

@@ -37,10 +37,7 @@ public final class Mishaps {
 
     public void strike(VirtualNode node) {
         switch (Kind.values()[random.nextInt(Kind.values().length)]) {
-            case RESTART -> {
-                node.crash();
-                network.start(node);
-            }
+            case RESTART -> network.restart(node);
             case OUTAGE -> faults.takeDown(node);
             case LONG_OUTAGE -> {
                 node.crash();

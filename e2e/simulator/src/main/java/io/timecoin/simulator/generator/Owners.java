@@ -172,8 +172,7 @@ public final class Owners {
         for (VirtualNode node : survivors) {
             // A shutdown that is still waiting would end it in the middle of a step.
             if (!node.isUp() || node.isStopping()) {
-                node.crash();
-                network.start(node);
+                network.restart(node);
             }
         }
         Optional<RecoveryPlan> plan =

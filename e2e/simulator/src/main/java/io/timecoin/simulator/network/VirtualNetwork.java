@@ -134,6 +134,11 @@ public final class VirtualNetwork {
         return node;
     }
 
+    /** Adds a node with the key of this name. */
+    public VirtualNode add(String name) {
+        return add(keys.signer(name));
+    }
+
     /** Stops a node and removes it permanently. */
     public void remove(VirtualNode node) {
         node.crash();
@@ -226,6 +231,12 @@ public final class VirtualNetwork {
         node.start(nodes.stream().filter(other -> other != node).map(VirtualNode::asPeer).toList());
     }
 
+    /** Crashes the node, and starts it again at once. */
+    public void restart(VirtualNode node) {
+        node.crash();
+        start(node);
+    }
+
     /** Starts every stopped node. */
     public void startAll() {
         down().forEach(this::start);
@@ -282,6 +293,11 @@ public final class VirtualNetwork {
     /** Runs until every running node has the block whose slot opened last. */
     public void awaitSchedule(Duration limit, String sentence) {
         await(limit, () -> reached(due()), sentence);
+    }
+
+    /** Runs until every running node has committed the height. */
+    public void awaitHeight(Duration limit, long height, String sentence) {
+        await(limit, () -> reached(height), sentence);
     }
 
     public void run(Duration duration) {

@@ -98,7 +98,7 @@ final class CapacityScenarios {
             }
             VirtualNode node = network.up().get(simulation.random().nextInt(network.up().size()));
             for (int i = 0; i < burst; i++) {
-                node.deliver(new NodeEvent.Submitted(0, treasury.pay(1, 2)));
+                node.submit(treasury.pay(1, 2));
             }
             network.run(Duration.ofSeconds(1));
             network.startAll();
@@ -106,8 +106,7 @@ final class CapacityScenarios {
         }
         network.run(Duration.between(network.now(), network.genesis().slotTime(height)));
 
-        network.await(
-                Duration.ofSeconds(2), () -> network.reached(height), "the full block is decided");
+        network.awaitHeight(Duration.ofSeconds(2), height, "the full block is decided");
         CertifiedBlock block = network.node(0).block(height).orElseThrow();
         long bytes = Bincode.size(block.block());
         simulation.require(block.certificate().round() == 0, "the full block needs further rounds");
@@ -166,7 +165,7 @@ final class CapacityScenarios {
     private static void requireShortChains(
             Simulation simulation, VirtualNetwork network, Treasury treasury, Runnable meanwhile) {
         long next = network.height() + 1;
-        network.await(TEN_MINUTES, () -> network.reached(next), "the next block comes");
+        network.awaitHeight(TEN_MINUTES, next, "the next block comes");
         List<Transaction> chain = submitChain(simulation, network, treasury, SHORT_CHAIN);
         Transaction beyond = treasury.pay(1, 1);
         for (VirtualNode node : network.nodes()) {
@@ -212,7 +211,7 @@ final class CapacityScenarios {
 
     private static boolean becomesFinal(
             VirtualNetwork network, VirtualNode node, Transaction payment) {
-        node.deliver(new NodeEvent.Submitted(0, payment));
+        node.submit(payment);
         return network.runUntil(
                 () ->
                         network.up().stream()

@@ -2,7 +2,6 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.simulator.actor.Treasury;
@@ -38,7 +37,7 @@ final class ConnectionScenarios {
             VirtualNode shop = network.node(random.nextInt(size));
             network.after(
                     Duration.ofMillis(random.nextLong(outage.toMillis())),
-                    () -> shop.deliver(new NodeEvent.Submitted(0, payment)));
+                    () -> shop.submit(payment));
             network.run(outage);
             simulation.require(network.height() == 1, "a block is decided without a quorum");
             network.heal();
@@ -77,7 +76,7 @@ final class ConnectionScenarios {
     static void seedGone(Simulation simulation) {
         VirtualNetwork network = OutageScenarios.running(simulation, 4);
         List<ConfiguredPeer> seed = List.of(network.node(0).asPeer());
-        VirtualNode follower = network.add(network.keys().signer("follower"));
+        VirtualNode follower = network.add("follower");
         follower.start(seed);
         network.poll(RECOVERY, () -> follower.status().peers().size() == 4, "it meets all voters");
 

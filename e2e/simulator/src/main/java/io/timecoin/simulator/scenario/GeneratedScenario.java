@@ -428,10 +428,7 @@ final class GeneratedScenario {
         faults.end();
         network.startAll();
         long next = network.height() + 1;
-        network.await(
-                RECOVERY_TIMEOUT.plus(network.untilNextSlot()),
-                () -> network.reached(next),
-                "blocks resume");
+        network.awaitHeight(RECOVERY_TIMEOUT.plus(network.untilNextSlot()), next, "blocks resume");
         if (has(Feature.OVERLOAD)) {
             progress.requireRelief(setup.capacity());
         }

@@ -3,7 +3,6 @@ package io.timecoin.simulator.scenario;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -36,7 +35,7 @@ final class HandoverScenarios {
         VirtualNode waiting = network.node(0);
         VirtualNode liar = network.node(1);
         Treasury payer = new Treasury(network);
-        liar.deliver(new NodeEvent.Submitted(0, payer.pay(1, 2)));
+        liar.submit(payer.pay(1, 2));
         Transaction parent = payer.pay(1, 1);
         Transaction child = payer.pay(2, 1);
 
@@ -44,8 +43,7 @@ final class HandoverScenarios {
                 .forEach(part -> network.send(liar, waiting, FinalityWire.toWire(part)));
         network.send(liar, waiting, new TransactionBroadcast(child));
         network.run(Duration.ofSeconds(1));
-        waiting.crash();
-        network.start(waiting);
+        network.restart(waiting);
         network.await(
                 Duration.ofSeconds(1),
                 () ->
@@ -63,8 +61,8 @@ final class HandoverScenarios {
                                 && message instanceof TransactionApprovals approvals
                                 && approvals.set() == 0);
         for (VirtualNode node : network.nodes()) {
-            node.deliver(new NodeEvent.Submitted(0, parent));
-            node.deliver(new NodeEvent.Submitted(0, child));
+            node.submit(parent);
+            node.submit(child);
         }
         network.await(
                 STEP_TIMEOUT,
@@ -93,7 +91,7 @@ final class HandoverScenarios {
         network.conditions()
                 .drop((_, to, message) -> to == misled && message instanceof LockReports);
         for (VirtualNode node : network.nodes()) {
-            node.deliver(new NodeEvent.Submitted(0, node == misled ? conflicting : payment));
+            node.submit(node == misled ? conflicting : payment);
         }
         network.await(
                 STEP_TIMEOUT,

@@ -3,7 +3,6 @@ package io.timecoin.simulator.scenario;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.simulator.actor.HostilePayer;
@@ -88,7 +87,7 @@ final class HostilePayerScenarios {
         awaitHandover(network, network.nodes().subList(0, 3), 1);
         victim.pay("after a voter has left");
 
-        VirtualNode newcomer = network.add(network.keys().signer("newcomer"));
+        VirtualNode newcomer = network.add("newcomer");
         network.start(newcomer);
         registrar.join(newcomer);
         awaitHandover(network, List.of(newcomer), 2);
@@ -149,7 +148,7 @@ final class HostilePayerScenarios {
                 i < PAYMENTS_PER_PAUSE && inFlight.size() < IN_FLIGHT && !unsent.isEmpty();
                 i++) {
             inFlight.add(new Sent(unsent.remove(), network.now()));
-            node.deliver(new NodeEvent.Submitted(0, inFlight.getLast().payment()));
+            node.submit(inFlight.getLast().payment());
         }
         network.after(CLIENT_PAUSE, () -> keepLoaded(network, node, unsent, inFlight));
     }

@@ -46,8 +46,8 @@ public final class MembershipScenarios {
                     PROPOSAL_TIMEOUT, () -> simulation.hasProposed(node), node + " has proposed");
         }
         crashAndRestart(simulation, network, network.node(simulation.random().nextInt(6)));
-        leave(simulation, network, registrar, simulation.random().nextBoolean() ? fifth : sixth);
-        leave(simulation, network, registrar, network.node(4));
+        leave(network, registrar, simulation.random().nextBoolean() ? fifth : sixth);
+        leave(network, registrar, network.node(4));
         network.awaitSchedule(SYNC_TIMEOUT, "all are on schedule");
         spender.stop();
         PaymentScenarios.settle(simulation, network, spender);
@@ -59,7 +59,7 @@ public final class MembershipScenarios {
             VirtualNetwork network,
             SimulatedRegistrar registrar,
             String name) {
-        VirtualNode node = network.add(network.keys().signer(name));
+        VirtualNode node = network.add(name);
         network.start(node);
         network.await(
                 SYNC_TIMEOUT,
@@ -75,16 +75,9 @@ public final class MembershipScenarios {
 
     /** Deregisters a masternode and stops its process. */
     public static void leave(
-            Simulation simulation,
-            VirtualNetwork network,
-            SimulatedRegistrar registrar,
-            VirtualNode node) {
+            VirtualNetwork network, SimulatedRegistrar registrar, VirtualNode node) {
         registrar.leave(node);
-        simulation.within(
-                network,
-                CHANGE_TIMEOUT,
-                () -> !registrar.isMember(node),
-                node + " is deregistered");
+        network.await(CHANGE_TIMEOUT, () -> !registrar.isMember(node), node + " is deregistered");
         network.remove(node);
     }
 
@@ -113,8 +106,8 @@ public final class MembershipScenarios {
                         simulation.random().nextInt(MIN_VOTERS, 6),
                         AdmissionRule.FREE,
                         SimulatedRegistrar.allocations());
-        network.add(network.keys().signer("guest 1"));
-        network.add(network.keys().signer("guest 2"));
+        network.add("guest 1");
+        network.add("guest 2");
         network.nodes().forEach(node -> node.config().configure(settings));
         Spender spender = new Spender(network, simulation.random(), true);
         Churn churn =

@@ -27,7 +27,7 @@ public final class OutageScenarios {
     public static VirtualNetwork running(Simulation simulation, int size) {
         VirtualNetwork network = simulation.network(size);
         network.startAll();
-        network.await(TIMEOUT, () -> network.reached(3), "the first heights");
+        network.awaitHeight(TIMEOUT, 3, "the first heights");
         return network;
     }
 
@@ -112,8 +112,7 @@ public final class OutageScenarios {
         network.run(Duration.between(network.now(), slot).minusMillis(100));
         VirtualNode leader = network.nextLeader();
         leader.crash();
-        network.await(
-                limit.plusMillis(100), () -> network.reached(next), "the next leader's block");
+        network.awaitHeight(limit.plusMillis(100), next, "the next leader's block");
         network.start(leader);
     }
 
@@ -135,10 +134,9 @@ public final class OutageScenarios {
             network.nodes().subList(0, 3).forEach(VirtualNode::crash);
             network.run(Duration.ofMillis(simulation.random().nextInt(1, 2_000)));
             network.startAll();
-            long next = network.height() + 1;
-            network.await(
+            network.awaitHeight(
                     Duration.ofSeconds(6),
-                    () -> network.reached(next),
+                    network.height() + 1,
                     "a block after the restart of three of four");
         }
     }
@@ -177,10 +175,9 @@ public final class OutageScenarios {
                         "write " + point + " of " + victim);
                 network.run(Duration.ofMillis(simulation.random().nextInt(1, 1_000)));
                 network.start(victim);
-                long next = network.height() + 2;
-                network.await(
+                network.awaitHeight(
                         TIMEOUT,
-                        () -> network.reached(next),
+                        network.height() + 2,
                         "blocks after the crash of %s at write %d, %s"
                                 .formatted(victim, point, moment));
             }

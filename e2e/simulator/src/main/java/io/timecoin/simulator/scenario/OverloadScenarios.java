@@ -44,8 +44,7 @@ final class OverloadScenarios {
         simulation.require(network.height() < network.due() - 1, "the slowdown delays no block");
         runAllAt(network, 1);
 
-        long next = network.height() + 1;
-        network.await(RESUMED_WITHIN, () -> network.reached(next), "blocks resume");
+        network.awaitHeight(RESUMED_WITHIN, network.height() + 1, "blocks resume");
         owner.pay();
     }
 
@@ -57,7 +56,7 @@ final class OverloadScenarios {
         runAllAt(network, 2.0 / voters);
         network.startAll();
 
-        network.await(Duration.ofMinutes(1), () -> network.reached(3), "three blocks");
+        network.awaitHeight(Duration.ofMinutes(1), 3, "three blocks");
         network.run(Duration.ofSeconds(30));
 
         List<Long> begun =

@@ -2,7 +2,6 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.wire.FinalityMessage;
@@ -129,7 +128,7 @@ final class PaymentRecoveryScenarios {
 
     private static void submit(VirtualNetwork network, Transaction payment, int... nodes) {
         for (int index : nodes) {
-            network.node(index).deliver(new NodeEvent.Submitted(0, payment));
+            network.node(index).submit(payment);
         }
     }
 }

@@ -85,7 +85,7 @@ final class PaymentScenarios {
     /** A voter that has approved one spend completes the quorum of a conflicting one for a shop's full node, and for nobody else. */
     static void finalAtOneNode(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, Spender.allocations());
-        VirtualNode shop = network.add(network.keys().signer("shop"));
+        VirtualNode shop = network.add("shop");
         VirtualNode liar = network.node(3);
         Spender spender = new Spender(network, simulation.random(), false);
         network.startAll();

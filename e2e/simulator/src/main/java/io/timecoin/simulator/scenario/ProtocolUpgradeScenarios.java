@@ -74,10 +74,7 @@ final class ProtocolUpgradeScenarios {
         VirtualNode gone = network.node(0);
         gone.crash();
         network.run(ABSENT.minus(AWAY));
-        for (VirtualNode other : network.up()) {
-            other.crash();
-            network.start(other);
-        }
+        network.up().forEach(network::restart);
         network.run(AWAY.minusSeconds(6));
         simulation.require(
                 chain.registrar().isRegistered(gone), gone + " is deregistered too early");

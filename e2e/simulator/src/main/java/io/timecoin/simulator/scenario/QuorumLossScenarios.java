@@ -4,7 +4,6 @@ import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.recovery.RecoveryRequest;
@@ -73,7 +72,7 @@ final class QuorumLossScenarios {
                         });
         // The payment is too new for round 0, so the blocks of the two rounds differ.
         network.run(Duration.ofMillis(500));
-        late.deliver(new NodeEvent.Submitted(0, new Treasury(network).pay(1, 1)));
+        late.submit(new Treasury(network).pay(1, 1));
         network.await(TIMEOUT, () -> commits.height() == height, "one voter commits");
         simulation.require(
                 !lock(early).block().equals(lock(late).block()),
@@ -199,7 +198,7 @@ final class QuorumLossScenarios {
         SurvivorGroup survivors = new SurvivorGroup(simulation, network, ours);
         RecoveryPlan plan = survivors.recover();
 
-        VirtualNode follower = network.add(network.keys().signer("follower"));
+        VirtualNode follower = network.add("follower");
         network.start(follower);
         staysBelow(simulation, network, follower, plan);
         network.heal();

@@ -58,7 +58,7 @@ public final class RandomFaultScenarios {
         }
         repair(network);
         long next = network.height() + 2;
-        network.await(RECOVERY_TIMEOUT, () -> network.reached(next), "blocks resume");
+        network.awaitHeight(RECOVERY_TIMEOUT, next, "blocks resume");
         network.awaitSchedule(
                 RECOVERY_TIMEOUT.plusSeconds(network.due() - next), "all are on schedule");
     }

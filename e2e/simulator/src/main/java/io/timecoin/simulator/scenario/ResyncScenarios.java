@@ -2,7 +2,6 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.simulator.actor.Treasury;
@@ -98,7 +97,7 @@ final class ResyncScenarios {
             VirtualNode repaired = network.node(0);
             VirtualNode lagging = network.node(1);
             network.startAll();
-            network.await(STEP_TIMEOUT, () -> network.reached(2), "two blocks");
+            network.awaitHeight(STEP_TIMEOUT, 2, "two blocks");
             lagging.crash();
             VirtualDisk backup = repaired.disk().snapshot();
             Treasury payer = new Treasury(network);
@@ -115,7 +114,7 @@ final class ResyncScenarios {
             network.start(repaired);
             network.start(lagging);
             network.run(Duration.ofSeconds(5));
-            repaired.deliver(new NodeEvent.Submitted(0, new Treasury(network).pay(1, 2)));
+            repaired.submit(new Treasury(network).pay(1, 2));
             network.run(Duration.ofSeconds(5));
             simulation.require(
                     !repaired.status().payments().approves(), "it approves after " + repair);
@@ -141,7 +140,7 @@ final class ResyncScenarios {
     }
 
     private static void confirm(VirtualNetwork network, VirtualNode node, Transaction payment) {
-        node.deliver(new NodeEvent.Submitted(0, payment));
+        node.submit(payment);
         network.await(
                 STEP_TIMEOUT,
                 () -> node.disk().transactions().contains(payment.txid()),

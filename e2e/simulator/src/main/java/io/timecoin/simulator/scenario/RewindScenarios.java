@@ -22,7 +22,7 @@ final class RewindScenarios {
         this.simulation = simulation;
         network = simulation.network(4, Spender.allocations());
         voters = List.copyOf(network.nodes());
-        returning = network.add(network.keys().signer("returning"));
+        returning = network.add("returning");
     }
 
     /** The mirror node is up from the start, when the voters could still sync its blocks. */

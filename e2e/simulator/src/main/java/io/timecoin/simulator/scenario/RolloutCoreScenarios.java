@@ -68,7 +68,7 @@ final class RolloutCoreScenarios {
                         .configure(rollout -> rollout.put("progressDeadline", "1m"));
         complete(simulation, network, operator, CURRENT);
         operator.apply(VirtualImage.faulty("1.1.1", SoftwareFault.NO_APPROVALS));
-        RolloutStatus ended = end(simulation, network, operator);
+        RolloutStatus ended = end(network, operator);
         simulation.require(
                 ended.step() == RolloutStep.ROLLED_BACK
                         && ended.wave() == 1
@@ -104,7 +104,7 @@ final class RolloutCoreScenarios {
             VirtualOperator operator,
             VirtualImage image) {
         operator.apply(image);
-        RolloutStatus ended = end(simulation, network, operator);
+        RolloutStatus ended = end(network, operator);
         simulation.require(
                 ended.step() == RolloutStep.COMPLETE,
                 "%s fails on %d masternodes with blocks every %s: %s"
@@ -121,10 +121,8 @@ final class RolloutCoreScenarios {
     }
 
     /** Runs until the rollout of the current spec has ended, with any outcome. */
-    static RolloutStatus end(
-            Simulation simulation, VirtualNetwork network, VirtualOperator operator) {
-        simulation.within(
-                network,
+    static RolloutStatus end(VirtualNetwork network, VirtualOperator operator) {
+        network.await(
                 BACKSTOP_TIMEOUT,
                 () -> operator.rollout().map(RolloutStatus::completedAt).isPresent(),
                 "the rollout ends");

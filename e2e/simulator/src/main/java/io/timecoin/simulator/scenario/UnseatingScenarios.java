@@ -190,10 +190,7 @@ final class UnseatingScenarios {
 
         for (int days = 0; days < 6; days++) {
             network.run(day);
-            for (VirtualNode voter : network.nodes().subList(0, 3)) {
-                voter.crash();
-                network.start(voter);
-            }
+            network.nodes().subList(0, 3).forEach(network::restart);
         }
         simulation.require(chain.isStandby(dead), dead + " is deregistered within six days");
         network.run(day.multipliedBy(2));

@@ -40,7 +40,7 @@ class LostStoresTest {
                     MembershipScenarios.join(
                             simulation, network, registrar, "masternode " + number));
         }
-        guests.forEach(guest -> MembershipScenarios.leave(simulation, network, registrar, guest));
+        guests.forEach(guest -> MembershipScenarios.leave(network, registrar, guest));
 
         for (VirtualNode node : network.nodes().subList(0, 2)) {
             node.crash();

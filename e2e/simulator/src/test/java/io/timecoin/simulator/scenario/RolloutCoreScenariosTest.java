@@ -61,7 +61,7 @@ class RolloutCoreScenariosTest {
 
         RolloutStatus attempt(VirtualImage image) {
             operator.apply(image);
-            return RolloutCoreScenarios.end(simulation, network, operator);
+            return RolloutCoreScenarios.end(network, operator);
         }
 
         /** Runs until a rule set that the first release does not support is active. */
