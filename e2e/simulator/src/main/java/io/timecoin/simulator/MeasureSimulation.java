@@ -120,10 +120,7 @@ public final class MeasureSimulation {
         VirtualNetwork network =
                 LargeNetworkScenarios.runOnSchedule(
                         new Simulation(seed, List.of()), HUNDRED, TIME_OF_HUNDRED);
-        return network.nodes().stream()
-                .mapToLong(node -> node.status().chain().missedSlots())
-                .max()
-                .orElseThrow();
+        return network.missedSlots();
     }
 
     /** Returns simulated seconds per CPU second, which is independent of other load on the machine. */

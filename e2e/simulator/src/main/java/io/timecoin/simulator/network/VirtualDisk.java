@@ -406,6 +406,11 @@ public final class VirtualDisk {
         return certified;
     }
 
+    /** Whether the payment has a finality certificate or is in a block. */
+    public boolean isFinal(Hash txid) {
+        return certified.contains(txid) || transactions.contains(txid);
+    }
+
     /** Like {@link #certified}, but without the pending payments that only a branch before a rewind has certified. A restore drops those certificates. */
     public Set<Hash> finalInBackup() {
         Set<Hash> kept = new LinkedHashSet<>(certified);

@@ -17,6 +17,7 @@ import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -387,6 +388,24 @@ public final class VirtualNetwork {
             }
         }
         return true;
+    }
+
+    /** Whether every node has all of these transactions in its blocks. */
+    public boolean allHaveInBlocks(Collection<Hash> txids) {
+        return nodes.stream().allMatch(node -> node.disk().transactions().containsAll(txids));
+    }
+
+    /** Returns the most slots that any node has missed. All nodes must be running. */
+    public long missedSlots() {
+        return nodes.stream()
+                .mapToLong(node -> node.status().chain().missedSlots())
+                .max()
+                .orElseThrow();
+    }
+
+    /** Returns the CPU time that all nodes together have used. */
+    public Duration cpuTime() {
+        return nodes.stream().map(node -> node.cpu().used()).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Returns the time until the slot above the highest head, or one interval if that is longer. A recovery's blocks do not wait for their slots. */

@@ -99,9 +99,9 @@ public final class SimulatedUpgrade {
                     operator.rollout()
                             .map(rollout -> tracker.phase(rollout, this::phaseOf))
                             .orElse(WavePhase.OBSERVER);
-            Duration before = cpuTime();
+            Duration before = network.cpuTime();
             network.run(POLL_INTERVAL);
-            profile.add(phase, POLL_INTERVAL, cpuTime().minus(before));
+            profile.add(phase, POLL_INTERVAL, network.cpuTime().minus(before));
         }
         simulation.require(
                 step().equals(Optional.of(RolloutStep.FINAL_GATE)),
@@ -119,12 +119,6 @@ public final class SimulatedUpgrade {
         return phase == WavePhase.STARTING && node.isUp()
                 ? WavePhase.ofRestarted(node.status(), nodes.size())
                 : phase;
-    }
-
-    private Duration cpuTime() {
-        return nodes.values().stream()
-                .map(node -> node.cpu().used())
-                .reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Records which nodes were told to stop, and which have stopped. */

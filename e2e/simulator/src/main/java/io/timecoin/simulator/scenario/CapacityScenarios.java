@@ -224,10 +224,7 @@ final class CapacityScenarios {
         List<Hash> newestFirst = payments.reversed().stream().map(Transaction::txid).toList();
         network.await(
                 network.blockInterval().multipliedBy(InclusionChecker.BLOCKS),
-                () ->
-                        network.nodes().stream()
-                                .allMatch(node ->
-                                        node.disk().transactions().containsAll(newestFirst)),
+                () -> network.allHaveInBlocks(newestFirst),
                 "every final payment is in a block at every node");
     }
 

@@ -44,7 +44,7 @@ final class ConnectionScenarios {
 
             network.await(
                     RECOVERY,
-                    () -> network.reached(2) && isFinal(shop, payment),
+                    () -> network.reached(2) && shop.disk().isFinal(payment.txid()),
                     "a block and a payment among %d voters after an outage of %s"
                             .formatted(size, outage));
         }
@@ -107,11 +107,6 @@ final class ConnectionScenarios {
     private static boolean isMesh(VirtualNetwork network) {
         return network.nodes().stream()
                 .allMatch(node -> node.status().peers().size() == network.nodes().size() - 1);
-    }
-
-    private static boolean isFinal(VirtualNode node, Transaction payment) {
-        return node.disk().certified().contains(payment.txid())
-                || node.disk().transactions().contains(payment.txid());
     }
 
     private static long handshakes(List<VirtualNode> nodes) {

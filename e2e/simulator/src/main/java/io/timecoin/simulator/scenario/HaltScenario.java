@@ -1,7 +1,6 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.VirtualOperator;
@@ -54,7 +53,8 @@ enum HaltScenario {
         spender.submit(payment);
 
         network.run(REPORT_DEADLINE);
-        boolean isFinal = isCertified(network, payment.txid());
+        boolean isFinal =
+                network.nodes().stream().anyMatch(node -> node.disk().isFinal(payment.txid()));
         simulation.require(
                 isFinal || !operator.isTrue(ConditionType.PAYMENTS_FINAL),
                 this + ": a payment does not become final, and PaymentsFinal is true");
@@ -88,12 +88,5 @@ enum HaltScenario {
             case APPROVALS_ARE_LOST ->
                     network.nodes().forEach(node -> node.injectFault(SoftwareFault.NO_APPROVALS));
         }
-    }
-
-    private static boolean isCertified(VirtualNetwork network, Hash txid) {
-        return network.nodes().stream()
-                .map(VirtualNode::disk)
-                .anyMatch(disk ->
-                        disk.certified().contains(txid) || disk.transactions().contains(txid));
     }
 }

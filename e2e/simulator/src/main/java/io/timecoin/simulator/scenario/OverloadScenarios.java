@@ -87,10 +87,10 @@ final class OverloadScenarios {
         network.conditions().drop((_, _, message) -> keepsHeightUndecided(message));
         network.run(Duration.ofSeconds(30));
         long height = network.height();
-        Duration before = cpuTime(network);
+        Duration before = network.cpuTime();
         network.run(Duration.ofSeconds(30));
         simulation.require(network.height() == height, "the height is decided");
-        return cpuTime(network).minus(before).dividedBy(voters);
+        return network.cpuTime().minus(before).dividedBy(voters);
     }
 
     /** Round 0 fails, and the next one never ends. */
@@ -158,11 +158,5 @@ final class OverloadScenarios {
 
     static void runAllAt(VirtualNetwork network, double share) {
         network.nodes().forEach(node -> node.cpu().runAt(share));
-    }
-
-    private static Duration cpuTime(VirtualNetwork network) {
-        return network.nodes().stream()
-                .map(node -> node.cpu().used())
-                .reduce(Duration.ZERO, Duration::plus);
     }
 }

@@ -43,9 +43,7 @@ final class PaymentScenarios {
         Set<Hash> all = spender.txids();
         network.await(
                 SETTLE_TIMEOUT,
-                () ->
-                        network.nodes().stream()
-                                .allMatch(node -> node.disk().transactions().containsAll(all)),
+                () -> network.allHaveInBlocks(all),
                 "every payment is in a block at every node");
     }
 
@@ -128,8 +126,7 @@ final class PaymentScenarios {
     static boolean isSettled(VirtualNetwork network) {
         Set<Hash> certified = new TreeSet<>();
         network.nodes().forEach(other -> certified.addAll(other.disk().finalInBackup()));
-        return network.nodes().stream()
-                .allMatch(node -> node.disk().transactions().containsAll(certified));
+        return network.allHaveInBlocks(certified);
     }
 
     private static void checkCertificates(

@@ -69,11 +69,7 @@ public final class ShutdownScenarios {
                     () -> network.down().isEmpty() && network.reached(network.due()),
                     "the wave is back");
             network.run(Duration.ofMillis(random.nextInt(3_000, 5_000)));
-            long missed =
-                    network.nodes().stream()
-                            .mapToLong(node -> node.status().chain().missedSlots())
-                            .max()
-                            .orElseThrow();
+            long missed = network.missedSlots();
             simulation.require(missed == 0, missed + " slots were missed");
         }
     }
