@@ -11,7 +11,6 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -87,10 +86,7 @@ public final class MeasureSimulation {
         List<Double> takeovers = new ArrayList<>();
         for (int i = 0; i < LEADER_CRASHES; i++) {
             long next = network.due() + 1;
-            Instant slot = network.genesis().slotTime(next);
-            network.run(Duration.between(network.now(), slot).minusMillis(100));
-            VirtualNode leader = network.nextLeader();
-            leader.crash();
+            VirtualNode leader = OutageScenarios.crashLeaderBefore(network, next);
             commits.clear();
             network.runUntil(() -> network.reached(next), Duration.ofSeconds(10));
             takeovers.addAll(commits);

@@ -35,11 +35,7 @@ public final class HonestOwner {
     /** Submits both payments, and requires that they become final. */
     public void pay() {
         for (Transaction payment : List.of(first, second)) {
-            spender.resubmitUntil(payment, () -> spender.isFinal(payment));
-            network.await(
-                    FINAL_WITHIN,
-                    () -> spender.isFinal(payment),
-                    "an honest owner's coin can be spent");
+            spender.requireFinal(payment, FINAL_WITHIN, "an honest owner's coin can be spent");
         }
     }
 }

@@ -86,7 +86,7 @@ public final class Spender {
     }
 
     /** Resubmits the transaction every second until done, because crashed nodes lose their mempool. */
-    void resubmitUntil(Transaction transaction, BooleanSupplier done) {
+    private void resubmitUntil(Transaction transaction, BooleanSupplier done) {
         if (!done.getAsBoolean()) {
             submit(transaction);
             network.after(RESUBMIT_INTERVAL, () -> resubmitUntil(transaction, done));
@@ -95,6 +95,12 @@ public final class Spender {
 
     void resubmitUntilInBlock(Transaction transaction) {
         resubmitUntil(transaction, () -> isInBlock(transaction));
+    }
+
+    /** Resubmits the payment until it is final; a timeout is a violation. */
+    void requireFinal(Transaction payment, Duration limit, String sentence) {
+        resubmitUntil(payment, () -> isFinal(payment));
+        network.await(limit, () -> isFinal(payment), sentence);
     }
 
     /** Whether a running node has the payment's certificate. */

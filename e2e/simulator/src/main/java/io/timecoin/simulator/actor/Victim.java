@@ -23,13 +23,11 @@ public final class Victim {
     private static final int COINS = 10;
     private static final long COIN = 1_100_000_000;
 
-    private final VirtualNetwork network;
     private final Spender spender;
     private final StubWallet wallet;
     private final Deque<Utxo> coins;
 
     public Victim(VirtualNetwork network, Spender spender) {
-        this.network = network;
         this.spender = spender;
         this.wallet = new StubWallet(network, NAME);
         this.coins = new ArrayDeque<>(wallet.genesisCoins(COIN));
@@ -53,10 +51,6 @@ public final class Victim {
                 wallet.sign(
                         List.of(new TxInput(coins.remove().outpoint(), Bytes.EMPTY, 0)),
                         List.of(new TxOutput(COIN - Fees.least(COIN), wallet.script())));
-        spender.resubmitUntil(payment, () -> spender.isFinal(payment));
-        network.await(
-                FINAL_WITHIN,
-                () -> spender.isFinal(payment),
-                "an ordinary payment is final " + when);
+        spender.requireFinal(payment, FINAL_WITHIN, "an ordinary payment is final " + when);
     }
 }

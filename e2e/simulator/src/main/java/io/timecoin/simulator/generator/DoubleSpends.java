@@ -1,7 +1,5 @@
 package io.timecoin.simulator.generator;
 
-import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.simulator.actor.FreshPayments;
@@ -51,7 +49,7 @@ public final class DoubleSpends {
         if (liar.isByzantine() && !conflicts.isEmpty()) {
             network.nodes().stream()
                     .filter(_ -> random.nextBoolean())
-                    .forEach(node -> approve(conflicts, node));
+                    .forEach(node -> network.sendApproval(liar, node, conflicts));
         }
     }
 
@@ -77,21 +75,12 @@ public final class DoubleSpends {
         List<VirtualNode> others =
                 network.nodes().stream().filter(node -> !misled.contains(node)).toList();
         Hash paid = fresh.submitTo(others, misled).txid();
-        approve(List.of(paid), witness);
+        network.sendApproval(liar, witness, List.of(paid));
         boolean isFinal =
                 network.runUntil(() -> witness.disk().certified().contains(paid), CERTIFIED_WITHIN);
         if (isFinal) {
             simulation.reached(Situation.LONE_CERTIFICATE);
         }
         return isFinal;
-    }
-
-    private void approve(List<Hash> txids, VirtualNode to) {
-        long set = liar.disk().membership().number();
-        network.send(
-                liar,
-                to,
-                FinalityWire.toWire(
-                        ApprovalBatch.sign(network.chainId(), set, txids, liar.signer())));
     }
 }

@@ -1,10 +1,12 @@
 package io.timecoin.simulator.network;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
@@ -327,7 +329,13 @@ public final class VirtualNetwork {
         links.connection(from, to).ifPresent(connection -> links.send(from, connection, message));
     }
 
-    /** The same, from any other node that is connected to the receiver. */
+    /** Sends a voter's approval of these payments to one node, whatever the voter has locked. */
+    public void sendApproval(VirtualNode liar, VirtualNode to, List<Hash> txids) {
+        long set = liar.disk().membership().number();
+        send(liar, to, FinalityWire.toWire(ApprovalBatch.sign(chainId, set, txids, liar.signer())));
+    }
+
+    /** Like {@link #send}, from any other node that is connected to the receiver. */
     public void sendFromAnyPeer(VirtualNode to, Message message) {
         List<VirtualNode> peers =
                 nodes.stream().filter(peer -> links.connection(peer, to).isPresent()).toList();

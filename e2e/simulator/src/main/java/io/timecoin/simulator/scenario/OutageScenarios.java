@@ -108,12 +108,18 @@ public final class OutageScenarios {
 
     private static void silenceNextLeader(VirtualNetwork network, Duration limit) {
         long next = network.due() + 1;
-        Instant slot = network.genesis().slotTime(next);
+        VirtualNode leader = crashLeaderBefore(network, next);
+        network.awaitHeight(limit.plusMillis(100), next, "the next leader's block");
+        network.start(leader);
+    }
+
+    /** Runs until 100 ms before the slot of this height, then crashes the next leader and returns it. */
+    public static VirtualNode crashLeaderBefore(VirtualNetwork network, long height) {
+        Instant slot = network.genesis().slotTime(height);
         network.run(Duration.between(network.now(), slot).minusMillis(100));
         VirtualNode leader = network.nextLeader();
         leader.crash();
-        network.awaitHeight(limit.plusMillis(100), next, "the next leader's block");
-        network.start(leader);
+        return leader;
     }
 
     static void noQuorum(Simulation simulation) {

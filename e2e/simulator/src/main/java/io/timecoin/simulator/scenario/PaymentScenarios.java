@@ -1,12 +1,9 @@
 package io.timecoin.simulator.scenario;
 
-import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
-import io.timecoin.node.wire.Message;
 import io.timecoin.simulator.actor.SimulatedRegistrar;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.check.InclusionChecker;
@@ -89,22 +86,12 @@ final class PaymentScenarios {
         network.startAll();
         network.run(Duration.ofSeconds(4));
         Hash paid = spender.split(Set.of(network.node(2), liar)).getFirst();
-        approveUnchecked(network, liar, shop, List.of(paid));
+        network.sendApproval(liar, shop, List.of(paid));
         network.await(
                 SETTLE_TIMEOUT,
                 () -> shop.disk().certified().contains(paid),
                 "the payment is final at the shop");
         settle(simulation, network, spender);
-    }
-
-    /** Has a voter send one connected node its approval of these payments, whatever it has locked. */
-    static void approveUnchecked(
-            VirtualNetwork network, VirtualNode liar, VirtualNode to, List<Hash> txids) {
-        long set = liar.disk().membership().number();
-        Message approval =
-                FinalityWire.toWire(
-                        ApprovalBatch.sign(network.genesis().hash(), set, txids, liar.signer()));
-        network.send(liar, to, approval);
     }
 
     /** Requires that no final payment is lost and no coin is certified twice. */

@@ -34,19 +34,22 @@ public final class RandomFaultScenarios {
     }
 
     static void withByzantineNodes(Simulation simulation) {
-        int size = simulation.random().nextBoolean() ? 4 : 7;
-        VirtualNetwork network = simulation.network(size);
-        network.nodes().subList(0, size / 3).forEach(node -> simulation.corrupt(network, node));
-        run(simulation, network);
+        run(simulation, withLiars(simulation));
     }
 
     /** Uses an asynchronous scheduler: any message may be late, and any timer early. */
     static void asynchronous(Simulation simulation) {
+        VirtualNetwork network = withLiars(simulation);
+        network.time().enableReordering(REORDER_WINDOW);
+        run(simulation, network);
+    }
+
+    /** Returns four or seven voters, with as many Byzantine ones as they tolerate. */
+    private static VirtualNetwork withLiars(Simulation simulation) {
         int size = simulation.random().nextBoolean() ? 4 : 7;
         VirtualNetwork network = simulation.network(size);
         network.nodes().subList(0, size / 3).forEach(node -> simulation.corrupt(network, node));
-        network.time().enableReordering(REORDER_WINDOW);
-        run(simulation, network);
+        return network;
     }
 
     /** Injects faults for a while, then repairs the network and requires it to recover. */

@@ -81,10 +81,6 @@ public final class ShutdownScenarios {
         List<VirtualNode> unaware =
                 network.nodes().subList(0, random.nextInt(network.nodes().size() / 2));
         unaware.forEach(one -> one.config().runEarlierRelease());
-        withFaults(simulation, network);
-    }
-
-    static void withFaults(Simulation simulation, VirtualNetwork network) {
         network.startAll();
         network.run(SETTLE_TIME);
         MasternodeOwners owners = new MasternodeOwners(simulation, network, 8_000);
