@@ -173,24 +173,24 @@ public final class Simulation {
 
     /** Makes a masternode Byzantine in consensus. */
     public void corrupt(VirtualNetwork network, VirtualNode node) {
-        node.corrupt(
-                new ByzantineVoter(
-                        node.signer(), network.genesis().hash(), new Random(random.nextLong())));
+        ByzantineVoter liar =
+                new ByzantineVoter(node.signer(), network.chainId(), new Random(random.nextLong()));
+        node.corrupt(liar::tamper);
     }
 
     /** Makes a masternode propose blocks whose payments break the rules. */
     public void corruptBlocks(VirtualNetwork network, VirtualNode node) {
-        node.corrupt(new ByzantineLeader(node, network.genesis(), new Random(random.nextLong())));
+        ByzantineLeader liar =
+                new ByzantineLeader(node, network.genesis(), new Random(random.nextLong()));
+        node.corrupt((message, _) -> List.of(liar.tamper(message)));
     }
 
     /** Makes a masternode Byzantine outside consensus, so that it reports the bait as locked. */
     public void corruptApprovals(VirtualNetwork network, VirtualNode node, List<Transaction> bait) {
-        node.corrupt(
+        ByzantineApprover liar =
                 new ByzantineApprover(
-                        node.signer(),
-                        network.genesis().hash(),
-                        bait,
-                        new Random(random.nextLong())));
+                        node.signer(), network.chainId(), bait, new Random(random.nextLong()));
+        node.corrupt((message, _) -> liar.tamper(message));
     }
 
     /** Whether the node has proposed a block of its own. */

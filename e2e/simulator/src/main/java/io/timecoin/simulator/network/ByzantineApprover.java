@@ -33,7 +33,7 @@ public record ByzantineApprover(
     private static final int EARLY_REPORTS = 20;
 
     /** Returns the messages that a peer receives instead of the honest one. */
-    List<Message> tamper(Message message) {
+    public List<Message> tamper(Message message) {
         return switch (message) {
             case LockReports honest -> report(honest.set());
             case TransactionApprovals honest when random.nextInt(EARLY_REPORTS) == 0 ->

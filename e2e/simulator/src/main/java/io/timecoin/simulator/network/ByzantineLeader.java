@@ -51,7 +51,7 @@ public final class ByzantineLeader {
     }
 
     /** Returns the message that peers receive instead of the honest one. */
-    Message tamper(Message message) {
+    public Message tamper(Message message) {
         return message instanceof CompactProposal honest
                         && honest.outline().proposer().equals(node.signer().publicKey().toHex())
                         && honest.outline().block().height() == node.height() + 1

@@ -49,7 +49,7 @@ public final class ByzantineVoter {
     }
 
     /** Returns the messages that the peer receives instead of the honest one. */
-    List<Message> tamper(Message message, ConnectionId to) {
+    public List<Message> tamper(Message message, ConnectionId to) {
         return switch (message) {
             case BlockProposal proposal when isOwn(proposal) -> proposals(proposal, to);
             case BlockVote vote when isOwn(vote) -> votes(vote);
