@@ -29,7 +29,7 @@ public final class HonestOwner {
     public List<Transaction> baitFor(VirtualNode liar) {
         return List.of(
                 spender.withoutFee(first),
-                SpendProof.sign(network.genesis().hash(), second, liar.signer()));
+                SpendProof.sign(network.chainId(), second, liar.signer()));
     }
 
     /** Submits both payments, and requires that they become final. */

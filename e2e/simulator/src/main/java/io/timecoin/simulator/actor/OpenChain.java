@@ -76,7 +76,7 @@ public final class OpenChain {
     }
 
     public boolean isStandby(VirtualNode node) {
-        return membership().standby(node.signer().publicKey()).isPresent();
+        return membership().standby(node.publicKey()).isPresent();
     }
 
     /** Runs until rule set 3 is in force at every running node. */

@@ -68,10 +68,7 @@ public final class SimulatedRegistrar {
         MasternodeTier tier = random.nextBoolean() ? MasternodeTier.FREE : MasternodeTier.BRONZE;
         Member member =
                 new Member(
-                        node.signer().publicKey(),
-                        tier,
-                        wallet.address().toString(),
-                        node.address().host());
+                        node.publicKey(), tier, wallet.address().toString(), node.address().host());
         Transaction transaction =
                 transaction(
                         coins.remove(),
@@ -108,16 +105,12 @@ public final class SimulatedRegistrar {
 
     /** Whether the node is a voter at the height above the highest head. */
     public boolean isMember(VirtualNode node) {
-        return network.members().contains(node.signer().publicKey());
+        return network.members().contains(node.publicKey());
     }
 
     /** Whether the node is a voter or a standby after the highest head. */
     public boolean isRegistered(VirtualNode node) {
-        return network.highest()
-                .disk()
-                .membership()
-                .registered()
-                .contains(node.signer().publicKey());
+        return network.highest().disk().membership().registered().contains(node.publicKey());
     }
 
     /** Whether a coin is left for another membership change. */
@@ -128,7 +121,7 @@ public final class SimulatedRegistrar {
     private Optional<Utxo> deposit(VirtualNode node) {
         VirtualDisk disk = network.highest().disk();
         return disk.membership().deposits().entrySet().stream()
-                .filter(entry -> entry.getValue().equals(node.signer().publicKey()))
+                .filter(entry -> entry.getValue().equals(node.publicKey()))
                 .findFirst()
                 .flatMap(entry -> disk.unspent(entry.getKey()));
     }

@@ -106,7 +106,7 @@ public final class VirtualOperator {
     public VirtualOperator joining() {
         ChainState head = network.highest().disk().head();
         spec.withObject("/chain/join")
-                .put("genesisHash", network.genesis().hash().toHex())
+                .put("genesisHash", network.chainId().toHex())
                 .withObject("/trusted")
                 .put("height", head.height())
                 .put("hash", head.hash().toHex());

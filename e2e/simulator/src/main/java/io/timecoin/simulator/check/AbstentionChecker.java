@@ -61,7 +61,7 @@ final class AbstentionChecker implements Checker {
         if (effect instanceof Write.Commit commit) {
             committed(node, commit.block().certificate());
         } else if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
-                && approvals.voter().equals(node.signer().publicKey())) {
+                && approvals.voter().equals(node.publicKey())) {
             long height = history.of(node).height();
             require(
                     found == 0 || height - found >= RECENT_BLOCKS,
@@ -74,7 +74,7 @@ final class AbstentionChecker implements Checker {
 
     private void committed(VirtualNode node, CommitCertificate certificate) {
         if (certificate.signatures().stream()
-                .noneMatch(signed -> signed.voter().equals(node.signer().publicKey()))) {
+                .noneMatch(signed -> signed.voter().equals(node.publicKey()))) {
             return;
         }
         if (certificate.round() == RecoveryId.ROUND) {

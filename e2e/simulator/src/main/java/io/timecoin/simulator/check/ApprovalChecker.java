@@ -80,7 +80,7 @@ final class ApprovalChecker implements Checker {
     @Override
     public void made(VirtualNode node, NodeEffect effect) {
         if (effect instanceof NodeAction.Send(_, TransactionApprovals approvals)
-                && approvals.voter().equals(node.signer().publicKey())
+                && approvals.voter().equals(node.publicKey())
                 && history.isChecked(node)) {
             checkKey(node, approvals.set());
             approvals.txids().stream()
@@ -103,7 +103,7 @@ final class ApprovalChecker implements Checker {
                 key.highestCommitted());
         require(
                 set == chain.setAfter(key.height())
-                        && chain.votersAt(key.height() + 1).contains(node.signer().publicKey()),
+                        && chain.votersAt(key.height() + 1).contains(node.publicKey()),
                 "%s approves in set %d, in which it has no seat at height %d",
                 node,
                 set,
@@ -127,7 +127,7 @@ final class ApprovalChecker implements Checker {
             }
         }
         key.approved(payment, set);
-        payments.approved(node.signer().publicKey(), payment, set);
+        payments.approved(node.publicKey(), payment, set);
     }
 
     /** The coin exists, no block has spent it otherwise, and no earlier set may have made another spend final. */
@@ -199,7 +199,7 @@ final class ApprovalChecker implements Checker {
                     "%s stores an invalid certificate of %s",
                     node,
                     certificate.txid());
-            if (history.voided().taint(certificate, node.signer().publicKey())) {
+            if (history.voided().taint(certificate, node.publicKey())) {
                 // It makes nothing final. NoticeChecker sees whether the node says otherwise.
                 return;
             }

@@ -79,7 +79,7 @@ final class ChainChecker implements Checker {
     @Override
     public void started(VirtualNode node) {
         if (node.isByzantine()) {
-            history.quorums().distrust(node.signer().publicKey());
+            history.quorums().distrust(node.publicKey());
         }
         if (disowned.contains(node)) {
             return;
@@ -167,7 +167,7 @@ final class ChainChecker implements Checker {
     /** A node can count its own precommit before it has stored or sent it. */
     private void checkBranch(VirtualNode node, CommitCertificate certificate) {
         for (CommitSignature signed : certificate.signatures()) {
-            if (signed.voter().equals(node.signer().publicKey())) {
+            if (signed.voter().equals(node.publicKey())) {
                 history.voided().votedAgain(signed.signature());
             }
             require(

@@ -39,7 +39,7 @@ final class EndorsementChecker implements NetworkObserver {
 
     @Override
     public void started(VirtualNode node) {
-        owners.put(node.signer().publicKey(), node);
+        owners.put(node.publicKey(), node);
     }
 
     @Override

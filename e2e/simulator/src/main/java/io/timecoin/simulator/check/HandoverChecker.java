@@ -78,7 +78,7 @@ final class HandoverChecker implements Checker {
     @Override
     public void made(VirtualNode node, NodeEffect effect) {
         if (effect instanceof NodeAction.Send(_, LockReports part)
-                && part.voter().equals(node.signer().publicKey())) {
+                && part.voter().equals(node.publicKey())) {
             reporters.computeIfAbsent(part.set(), _ -> new HashSet<>()).add(part.voter());
             if (part.takenOver().isPresent()) {
                 handingOn.computeIfAbsent(part.set(), _ -> new HashSet<>()).add(part.voter());
@@ -94,8 +94,7 @@ final class HandoverChecker implements Checker {
                 checkReporters(node, set);
                 checkWaiting(node, set);
             }
-            case NodeAction.Send(_, LockReports part)
-                    when part.voter().equals(node.signer().publicKey()) ->
+            case NodeAction.Send(_, LockReports part) when part.voter().equals(node.publicKey()) ->
                     reported(node, part);
             case NodeEffect _ -> {}
         }
@@ -151,7 +150,7 @@ final class HandoverChecker implements Checker {
         }
         long ended = set - 1;
         Set<PublicKey> reported = new HashSet<>(reporters.getOrDefault(ended, Set.of()));
-        reported.add(node.signer().publicKey());
+        reported.add(node.publicKey());
         MemberSet voters = chain.votersOf(ended).orElseThrow();
         int needed = Quorums.tolerated(voters) + voters.size() - Quorums.of(voters) + 1;
         require(

@@ -126,7 +126,7 @@ final class NoticeChecker implements Checker {
                 .finality()
                 .contents()
                 .certificate(payment.txid())
-                .filter(held -> history.voided().taint(held, node.signer().publicKey()))
+                .filter(held -> history.voided().taint(held, node.publicKey()))
                 .isPresent()) {
             require(
                     history.mayMissRewind(node),

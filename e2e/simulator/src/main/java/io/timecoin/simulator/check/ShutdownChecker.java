@@ -108,7 +108,7 @@ final class ShutdownChecker implements Checker {
         } else if (event instanceof NodeEvent.ShutdownRequested && process.waitingSince.isEmpty()) {
             process.waitingSince = Optional.of(uptime);
         }
-        PublicKey own = node.signer().publicKey();
+        PublicKey own = node.publicKey();
         for (NodeEffect effect : effects) {
             switch (effect) {
                 case NodeReport.Peers(PeerReport.HandshakeCompleted done) ->

@@ -116,7 +116,7 @@ final class VoteChecker implements Checker {
     }
 
     private static Optional<Signed> own(VirtualNode node, Message message) {
-        return Signed.by(node.signer().publicKey(), message);
+        return Signed.by(node.publicKey(), message);
     }
 
     private void signed(VirtualNode node, Signed signed) {
@@ -152,7 +152,7 @@ final class VoteChecker implements Checker {
                 key.height(),
                 key.highestVoted());
         require(
-                chain.votersAt(position.height()).contains(node.signer().publicKey()),
+                chain.votersAt(position.height()).contains(node.publicKey()),
                 "%s signs %s without a seat",
                 node,
                 position);
@@ -170,7 +170,7 @@ final class VoteChecker implements Checker {
 
     private void checkProposal(VirtualNode node, Choice choice) {
         require(
-                leader(choice).equals(node.signer().publicKey()),
+                leader(choice).equals(node.publicKey()),
                 "%s proposes %s out of turn",
                 node,
                 choice);
@@ -236,7 +236,7 @@ final class VoteChecker implements Checker {
             proposers.add(node);
             proposed.add(choice);
         } else if (position.step() == ConsensusStep.PREVOTE) {
-            prevoters.computeIfAbsent(choice, _ -> new HashSet<>()).add(node.signer().publicKey());
+            prevoters.computeIfAbsent(choice, _ -> new HashSet<>()).add(node.publicKey());
         } else {
             history.of(node).precommitted(position.height(), position.round(), block);
         }

@@ -99,7 +99,7 @@ final class ConsensusForger {
             case CompactProposal compact
                     when isOwnAndCurrent(compact.outline()) && forgeries.oneIn(2) ->
                     List.of(competingWith(parsed(ConsensusWire.parse(compact.outline())), to));
-            case BlockVote vote when vote.voter().equals(node.signer().publicKey().toHex()) ->
+            case BlockVote vote when vote.voter().equals(node.publicKey().toHex()) ->
                     votes(parsed(ConsensusWire.parse(vote)), to);
             case BlockCommit certificate when forgeries.oneIn(2) -> List.of(spoiled(certificate));
             case CertifiedBlocks(List<CertifiedBlockData> range)
@@ -116,7 +116,7 @@ final class ConsensusForger {
     }
 
     private boolean isOwnAndCurrent(BlockProposal proposal) {
-        return proposal.proposer().equals(node.signer().publicKey().toHex())
+        return proposal.proposer().equals(node.publicKey().toHex())
                 && proposal.block().height() == node.height() + 1;
     }
 
@@ -167,7 +167,7 @@ final class ConsensusForger {
                 .filter(vote -> vote.round() == model.round() && vote.phase() == model.phase())
                 .forEach(vote -> byVoter.put(vote.voter(), vote));
         byVoter.put(
-                node.signer().publicKey(),
+                node.publicKey(),
                 sign(
                         model.height(),
                         model.round(),

@@ -52,7 +52,7 @@ public final class Forger {
                                                 .connection(node, peer)
                                                 .equals(Optional.of(to)));
         this.consensus = new ConsensusForger(node, network.genesis(), forgeries);
-        this.finality = new FinalityForger(node, network.genesis().hash(), forgeries, unpublished);
+        this.finality = new FinalityForger(node, network.chainId(), forgeries, unpublished);
     }
 
     /**

@@ -58,7 +58,7 @@ public final class DoubleSpends {
         MemberSet voters = network.members();
         List<VirtualNode> honest =
                 network.up().stream()
-                        .filter(node -> node != liar && voters.contains(node.signer().publicKey()))
+                        .filter(node -> node != liar && voters.contains(node.publicKey()))
                         .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(honest, random);
         List<VirtualNode> misled = new ArrayList<>(network.nodes());

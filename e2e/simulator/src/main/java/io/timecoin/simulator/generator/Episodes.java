@@ -63,7 +63,7 @@ public final class Episodes {
         settle();
         MemberSet voters = network.members();
         VirtualNode liar = roles.liar();
-        if (voters.faulty() == 0 || !voters.contains(liar.signer().publicKey())) {
+        if (voters.faulty() == 0 || !voters.contains(liar.publicKey())) {
             return;
         }
         List<VirtualNode> honest = shuffled(progress.honestVoters());
@@ -131,8 +131,7 @@ public final class Episodes {
                 shuffled(
                         rewound.stream()
                                 .filter(node ->
-                                        !node.isByzantine()
-                                                && voters.contains(node.signer().publicKey())));
+                                        !node.isByzantine() && voters.contains(node.publicKey())));
         List<VirtualNode> late = honest.subList(0, honest.size() > voters.quorum() ? 1 : 0);
         rewound.stream()
                 .filter(node -> !late.contains(node) && !node.isUp())

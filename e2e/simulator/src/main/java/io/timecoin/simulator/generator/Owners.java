@@ -56,9 +56,7 @@ public final class Owners {
         network.startAll();
         MemberSet voters = network.members();
         List<VirtualNode> nodes =
-                network.nodes().stream()
-                        .filter(node -> voters.contains(node.signer().publicKey()))
-                        .toList();
+                network.nodes().stream().filter(node -> voters.contains(node.publicKey())).toList();
         nodes.reversed().stream()
                 .limit(voters.size() - voters.quorum())
                 .forEach(VirtualNode::crash);
@@ -154,8 +152,7 @@ public final class Owners {
         MemberSet voters = network.members();
         List<VirtualNode> honest =
                 network.nodes().stream()
-                        .filter(node ->
-                                voters.contains(node.signer().publicKey()) && !node.isByzantine())
+                        .filter(node -> voters.contains(node.publicKey()) && !node.isByzantine())
                         .filter(node -> !hasLostDisk || node != roles.forgetful())
                         .collect(Collectors.toCollection(ArrayList::new));
         if (honest.size() < voters.honestWitness()) {

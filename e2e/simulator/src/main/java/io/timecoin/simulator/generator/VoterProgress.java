@@ -142,7 +142,7 @@ public final class VoterProgress {
     Stream<VirtualNode> honestVoters() {
         MemberSet voters = network.members();
         return network.nodes().stream()
-                .filter(node -> !node.isByzantine() && voters.contains(node.signer().publicKey()));
+                .filter(node -> !node.isByzantine() && voters.contains(node.publicKey()));
     }
 
     private Duration within(int blocks) {

@@ -49,7 +49,7 @@ public final class NetworkHistory {
 
     /** Returns the history of the node's key. */
     public KeyHistory of(VirtualNode node) {
-        return keys.computeIfAbsent(node.signer().publicKey(), _ -> new KeyHistory());
+        return keys.computeIfAbsent(node.publicKey(), _ -> new KeyHistory());
     }
 
     /** Stops checking what a node signs. Its signatures still count towards quorums. */

@@ -53,7 +53,7 @@ public final class ByzantineLeader {
     /** Returns the message that peers receive instead of the honest one. */
     public Message tamper(Message message) {
         return message instanceof CompactProposal honest
-                        && honest.outline().proposer().equals(node.signer().publicKey().toHex())
+                        && honest.outline().proposer().equals(node.publicKey().toHex())
                         && honest.outline().block().height() == node.height() + 1
                 ? sent.computeIfAbsent(honest.outline().signature(), _ -> forge(honest))
                 : message;

@@ -89,7 +89,7 @@ public final class ChainGenerator {
         Hash utxo = after.utxo().digest();
         Bytes signed =
                 SignedBytes.vote(
-                        network.genesis().hash(),
+                        network.chainId(),
                         block.height(),
                         0,
                         VoteStep.PRECOMMIT,

@@ -85,12 +85,10 @@ public final class SplitVotes implements LinkConditions.Loss {
         MemberSet members = network.members();
         List<VirtualNode> voters =
                 network.nodes().stream()
-                        .filter(node -> members.contains(node.signer().publicKey()))
+                        .filter(node -> members.contains(node.publicKey()))
                         .toList();
         List<VirtualNode> followers =
-                voters.stream()
-                        .filter(node -> !node.signer().publicKey().toHex().equals(leader))
-                        .toList();
+                voters.stream().filter(node -> !node.publicKey().toHex().equals(leader)).toList();
         if (round.number() > lastRound || followers.isEmpty()) {
             return Optional.empty();
         }

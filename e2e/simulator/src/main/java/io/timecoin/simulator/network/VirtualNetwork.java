@@ -225,7 +225,7 @@ public final class VirtualNetwork {
         var head = highest().disk().head();
         Member leader = members().leader(head.hash(), head.height() + 1, round);
         return nodes.stream()
-                .filter(node -> node.signer().publicKey().equals(leader.publicKey()))
+                .filter(node -> node.publicKey().equals(leader.publicKey()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -367,7 +367,7 @@ public final class VirtualNetwork {
     }
 
     private boolean everyMemberHasOneProcess() {
-        List<PublicKey> keys = nodes.stream().map(node -> node.signer().publicKey()).toList();
+        List<PublicKey> keys = nodes.stream().map(node -> node.publicKey()).toList();
         return Set.copyOf(keys).size() == keys.size()
                 && members().members().stream()
                         .allMatch(member -> keys.contains(member.publicKey()));

@@ -39,7 +39,7 @@ final class HandoverScenarios {
         Transaction parent = payer.pay(1, 1);
         Transaction child = payer.pay(2, 1);
 
-        LockReport.sign(network.genesis().hash(), 0, List.of(child.txid()), false, liar.signer())
+        LockReport.sign(network.chainId(), 0, List.of(child.txid()), false, liar.signer())
                 .forEach(part -> network.send(liar, waiting, FinalityWire.toWire(part)));
         network.send(liar, waiting, new TransactionBroadcast(child));
         network.run(Duration.ofSeconds(1));

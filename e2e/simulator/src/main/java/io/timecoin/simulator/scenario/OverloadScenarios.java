@@ -137,7 +137,7 @@ final class OverloadScenarios {
         for (int i = 0; i < 200; i++) {
             new ByzantineApprover(
                             liar.signer(),
-                            network.genesis().hash(),
+                            network.chainId(),
                             List.of(treasury.pay(1, 17_000)),
                             simulation.random())
                     .report(0)
