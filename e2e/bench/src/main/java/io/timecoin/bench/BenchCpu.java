@@ -102,7 +102,7 @@ final class BenchCpu extends Benchmark {
     private void measure(
             UnsupervisedNetwork network, List<NodeVariant> variants, NodeVariant reference)
             throws IOException, InterruptedException, RpcException, WalletException {
-        List<Duration> started = cpuTimes(network);
+        List<Duration> started = ProcessStats.cpuTimes(network.processes());
         add(
                 variants,
                 reference,
@@ -149,18 +149,14 @@ final class BenchCpu extends Benchmark {
     private static List<Double> microsPerPayment(UnsupervisedNetwork network, SignedLoad load)
             throws InterruptedException {
         int accepted = load.accepted().size();
-        List<Duration> before = cpuTimes(network);
+        List<Duration> before = ProcessStats.cpuTimes(network.processes());
         load.saturateEvenly(PAYMENTS);
-        List<Duration> after = cpuTimes(network);
+        List<Duration> after = ProcessStats.cpuTimes(network.processes());
         int payments = load.accepted().size() - accepted;
         return IntStream.range(0, after.size())
                 .mapToObj(i ->
                         after.get(i).minus(before.get(i)).toNanos() / NANOS_PER_MICRO / payments)
                 .toList();
-    }
-
-    private static List<Duration> cpuTimes(UnsupervisedNetwork network) {
-        return network.processes().stream().map(ProcessStats::cpuTime).toList();
     }
 
     /** Adds each node's figure, and its ratio to the mean of the nodes of the reference. */

@@ -34,7 +34,7 @@ final class BenchGrowth extends Benchmark {
 
     /** Runs a program whose output lines each hold a number of microseconds and a label. */
     private void run(Class<?> program, int seed) throws IOException, InterruptedException {
-        for (String line : Subprocess.run(Subprocess.command(context, program, seed))) {
+        for (String line : Subprocess.runJava(context, program, seed)) {
             String[] figure = line.split(" ", 2);
             samples.add(
                     new BenchMetric(figure[1], "µs", MetricTarget.none()),

@@ -77,9 +77,7 @@ final class BenchNode extends Benchmark {
         Image image = sandbox.image(IMAGE);
         context.terminal().printErr("writing a chain of " + blocks + " blocks");
         Path chain = Files.createDirectory(folder.resolve("chain"));
-        Subprocess.run(
-                Subprocess.command(
-                        context, ForgeChain.class, chain, blocks, ForgeChain.Signatures.ALL));
+        Subprocess.runJava(context, ForgeChain.class, chain, blocks, ForgeChain.Signatures.ALL);
         for (int i = 1; i <= count; i++) {
             announce(i, count);
             for (Part part : parts) {
@@ -106,8 +104,7 @@ final class BenchNode extends Benchmark {
     }
 
     private void simulate(int seed) throws IOException, InterruptedException {
-        for (String line :
-                Subprocess.run(Subprocess.command(context, MeasureSimulation.class, seed))) {
+        for (String line : Subprocess.runJava(context, MeasureSimulation.class, seed)) {
             String[] figure = line.split(" ", -1);
             Optional.ofNullable(NodeBenchMetrics.SIMULATED.get(figure[0]))
                     .ifPresent(measure -> samples.add(measure, Double.parseDouble(figure[1])));

@@ -116,9 +116,7 @@ final class BenchScale extends Benchmark {
     private void simulate(ScaleSamples ofSize) throws IOException, InterruptedException {
         WaveProfile profile = new WaveProfile();
         for (String line :
-                Subprocess.run(
-                        Subprocess.command(
-                                context, SimulatedUpgrade.class, ofSize.masternodes(), SEED))) {
+                Subprocess.runJava(context, SimulatedUpgrade.class, ofSize.masternodes(), SEED)) {
             String[] figures = line.split(" ", -1);
             profile.add(
                     WavePhase.valueOf(figures[0]),

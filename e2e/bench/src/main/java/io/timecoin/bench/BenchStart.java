@@ -46,7 +46,7 @@ final class BenchStart extends Benchmark {
         try {
             samples.add(StartupBenchMetrics.UP, sandbox.up());
             NetworkFolder network = sandbox.network();
-            measureIdle(network.nodes());
+            measureIdle(sandbox.nodeProcesses());
             samples.add(StartupBenchMetrics.HELP, 1_000 * sandbox.seconds("--help"));
             samples.add(StartupBenchMetrics.COMMAND, 1_000 * sandbox.seconds("status"));
             List<Path> logs = network.nodes().stream().map(NodeFolder::log).toList();
@@ -65,9 +65,7 @@ final class BenchStart extends Benchmark {
         }
     }
 
-    private void measureIdle(List<NodeFolder> nodes) throws IOException, InterruptedException {
-        List<ProcessHandle> handles =
-                nodes.stream().flatMap(node -> node.running().stream()).toList();
+    private void measureIdle(List<ProcessHandle> handles) throws IOException, InterruptedException {
         samples.addAll(StartupBenchMetrics.CPU, ProcessStats.cpuPercent(handles, IDLE_TIME));
         for (ProcessHandle handle : handles) {
             ProcessStats.residentMegabytes(handle)

@@ -11,8 +11,6 @@ import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.load.SignedLoad;
 import io.timecoin.bench.metrics.BenchMetric;
 import io.timecoin.bench.metrics.NodeLogTimings;
-import io.timecoin.bench.metrics.PaymentBenchMetrics;
-import io.timecoin.bench.metrics.ProcessStats;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
@@ -83,12 +81,12 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
             sandbox.seconds(
                     "up", file.toString(), "--port-base=" + PortBlock.anyFree(MASTERNODES).base());
             LocalFunds funds = sandbox.funds();
-            progress("signing payments");
+            sandbox.progress("signing payments");
             try (SignedLoad load = SignedLoad.sign(funds, FILL + SPARE);
                     RpcClient node = funds.client()) {
                 load.connect(funds);
                 long height = awaitCoinsAndRules(node) + 1;
-                progress("filling the mempool");
+                sandbox.progress("filling the mempool");
                 load.saturate(FILL);
                 measure(load, genesis.plus(interval.multipliedBy(height)));
                 requireFull(call(node, Calls.rawBlock(height)));
@@ -100,7 +98,7 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
 
     /** Waits for a block after which the coins are confirmed and the newest rule set is active; returns its height. */
     private long awaitCoinsAndRules(RpcClient node) throws RpcException, InterruptedException {
-        progress("waiting for the newest rule set");
+        sandbox.progress("waiting for the newest rule set");
         Instant end = now().plus(interval.multipliedBy(2L * RuleSet.NEWEST.number()));
         while (call(node, Calls.rules()).inForce() < RuleSet.NEWEST.number()
                 || !call(node, Calls.mempool()).isEmpty()) {
@@ -120,7 +118,7 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
             throw CommandException.failed(
                     "benchmark aborted: the mempool was not full before the slot; raise --interval");
         }
-        progress("waiting for the slot");
+        sandbox.progress("waiting for the slot");
         List<NodeFolder> nodes = sandbox.network().nodes();
         List<Path> logs = nodes.stream().map(NodeFolder::log).toList();
         NodeLogTimings before = NodeLogTimings.read(logs);
@@ -139,10 +137,7 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
                     "benchmark aborted: not every node has committed the block within half an interval");
         }
         samples.add(DECIDED, Collections.max(commits.get()));
-        for (NodeFolder node : nodes) {
-            ProcessStats.peakMegabytes(node.running().orElseThrow())
-                    .ifPresent(peak -> samples.add(PaymentBenchMetrics.MEMORY_PEAK, peak));
-        }
+        PaymentRound.addPeakMemory(nodes, samples);
     }
 
     private static void requireFull(Block block) {
@@ -172,10 +167,6 @@ record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) 
     private static <T> T call(RpcClient node, Call<T> call)
             throws RpcException, InterruptedException {
         return BusyRetry.call(BUSY_TIMEOUT, () -> node.call(call));
-    }
-
-    private void progress(String activity) {
-        sandbox.context().terminal().printErr(activity);
     }
 
     private Instant now() {

@@ -17,11 +17,11 @@ import io.timecoin.timenet.load.LoadPlan;
 import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
 import io.timecoin.timenet.local.LocalFunds;
-import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /** Starts a network, runs peak, steady, excessive and burst load against it, and stops it. */
@@ -68,7 +68,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
             LoadReport burst = load(funds, BURST);
             samples.add(PaymentBenchMetrics.BURST, (double) burst.finalized());
             samples.add(PaymentBenchMetrics.CONNECTIONS_LOST, burst.connectionsLost());
-            addPeakMemory(funds.network());
+            addPeakMemory(funds.network().nodes(), samples);
             if (rests) {
                 Thread.sleep(IDLE_TIME);
                 samples.addAll(
@@ -80,8 +80,9 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
         }
     }
 
-    private void addPeakMemory(NetworkFolder network) throws IOException {
-        for (NodeFolder node : network.nodes()) {
+    /** Adds the peak memory of each node. All of them must be running. */
+    static void addPeakMemory(List<NodeFolder> nodes, Samples samples) throws IOException {
+        for (NodeFolder node : nodes) {
             ProcessStats.peakMegabytes(node.running().orElseThrow())
                     .ifPresent(peak -> samples.add(PaymentBenchMetrics.MEMORY_PEAK, peak));
         }
@@ -89,16 +90,16 @@ record PaymentRound(BenchSandbox sandbox, Samples samples, String manifest) {
 
     private void loadSigned(LocalFunds funds)
             throws IOException, InterruptedException, RpcException, WalletException {
-        sandbox.context().terminal().printErr("signing payments");
+        sandbox.progress("signing payments");
         try (SignedLoad load = SignedLoad.sign(funds, WARM_UP + SUSTAINED + OVERLOAD);
                 RpcClient node = funds.client()) {
             Confirmations blocks = new Confirmations(node.call(Calls.blockCount()));
             load.connect(funds);
-            sandbox.context().terminal().printErr("warming up");
+            sandbox.progress("warming up");
             load.saturate(WARM_UP);
-            sandbox.context().terminal().printErr("measuring peak throughput");
+            sandbox.progress("measuring peak throughput");
             double capacity = sustain(funds, load);
-            sandbox.context().terminal().printErr("offering twice the peak load");
+            sandbox.progress("offering twice the peak load");
             overload(funds, load, 2 * capacity);
             samples.add(PaymentBenchMetrics.LOST, countUnconfirmed(load.accepted(), blocks, node));
         }

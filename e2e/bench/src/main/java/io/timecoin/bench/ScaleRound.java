@@ -161,7 +161,7 @@ final class ScaleRound {
         // slow machine.
         Duration lead = HOLD_BEFORE_SLOT.plus(PREFLIGHT_TIME).plus(coldStart.dividedBy(5));
         Instant begin = slotTime(heightAt(now().plus(lead)) + 1).minus(lead);
-        sandbox.context().terminal().printErr("the upgrade begins at " + begin);
+        sandbox.progress("the upgrade begins at " + begin);
         Thread.sleep(Duration.between(now(), begin));
     }
 
@@ -273,13 +273,13 @@ final class ScaleRound {
         Thread.sleep(MINUTE);
         List<ProcessHandle> all =
                 Stream.concat(
-                                nodes().stream(),
+                                sandbox.nodeProcesses().stream(),
                                 new SupervisorProcess(sandbox.network()).running().stream())
                         .toList();
         double cpu = ProcessStats.cpuPercent(all, MINUTE).stream().reduce(0.0, Double::sum);
         samples.add("idle CPU with the supervisor, of one core", "%", none(), cpu);
         BenchMetric memory = samples.metric("idle memory", "MB", none());
-        for (ProcessHandle node : nodes()) {
+        for (ProcessHandle node : sandbox.nodeProcesses()) {
             ProcessStats.residentMegabytes(node)
                     .ifPresent(megabytes -> samples.samples().add(memory, megabytes));
         }
@@ -287,7 +287,7 @@ final class ScaleRound {
 
     /** Freezes all nodes just as the next slot opens, while the first votes are in flight. */
     private void freeze() throws IOException, InterruptedException {
-        List<ProcessHandle> nodes = nodes();
+        List<ProcessHandle> nodes = sandbox.nodeProcesses();
         long height = heightAt(now()) + 1;
         Thread.sleep(Duration.between(now(), slotTime(height)));
         signal("STOP", nodes);
@@ -365,10 +365,6 @@ final class ScaleRound {
 
     private Instant slotTime(long height) {
         return genesis.plus(BLOCK_INTERVAL.multipliedBy(height));
-    }
-
-    private List<ProcessHandle> nodes() {
-        return sandbox.network().nodes().stream().flatMap(node -> node.running().stream()).toList();
     }
 
     private Instant now() {

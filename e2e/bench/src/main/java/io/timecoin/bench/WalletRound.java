@@ -89,7 +89,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
         Hash chain = treasury.genesis().hash();
         try (ExecutorService senders = Executors.newFixedThreadPool(SENDERS)) {
             for (int paid = 0; paid < coins; paid += BATCH) {
-                sandbox.context().terminal().printErr("paying rewards: " + paid + " of " + coins);
+                sandbox.progress("paying rewards: " + paid + " of " + coins);
                 List<LoadCoin> sources =
                         new CoinSupply(treasury, SOURCE).create(Math.min(BATCH, coins - paid), 1);
                 awaitBlock(node, sources.getFirst().outpoint().txid());
@@ -129,7 +129,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
 
     private Cost measure(Path input, String... arguments) throws IOException, InterruptedException {
         String name = "time-cli " + String.join(" ", arguments);
-        sandbox.context().terminal().printErr(name);
+        sandbox.progress(name);
         ProcessBuilder command =
                 sandbox.command("time-cli", arguments)
                         .redirectInput(input.toFile())

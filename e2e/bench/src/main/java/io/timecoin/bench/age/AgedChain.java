@@ -47,9 +47,7 @@ public record AgedChain(
                 steps.stream().anyMatch(AgeStep::verifiesSignatures)
                         ? ForgeChain.Signatures.ALL
                         : ForgeChain.Signatures.NEWEST;
-        Subprocess.run(
-                Subprocess.command(
-                        sandbox.context(), ForgeChain.class, folder(), blocks, signatures));
+        Subprocess.runJava(sandbox.context(), ForgeChain.class, folder(), blocks, signatures);
         // First, because the voters must decide a block for each slot that has passed since the
         // forging.
         if (steps.stream().anyMatch(AgeStep::needsVoters)) {
@@ -73,7 +71,7 @@ public record AgedChain(
     }
 
     void announce(String what) {
-        sandbox.context().terminal().printErr(blocks + " blocks: " + what);
+        sandbox.progress(blocks + " blocks: " + what);
     }
 
     /** Polls the node in this slot until its status fulfils the condition. */

@@ -101,6 +101,16 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
         return new LocalFunds(context, network());
     }
 
+    /** Returns the processes of the network's running nodes. */
+    public List<ProcessHandle> nodeProcesses() {
+        return network().nodes().stream().flatMap(node -> node.running().stream()).toList();
+    }
+
+    /** Reports the progress of a benchmark. */
+    public void progress(String activity) {
+        context.terminal().printErr(activity);
+    }
+
     /** Removes the network. Its logs stay in the sandbox, because a round also ends here when it fails. */
     public void down() {
         setLogsAside();

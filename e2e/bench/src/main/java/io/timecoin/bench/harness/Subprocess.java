@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 public final class Subprocess {
     private Subprocess() {}
 
-    /** Returns the command that runs a main class of this module in a separate JVM. */
-    public static List<String> command(CliContext context, Class<?> program, Object... arguments) {
+    /** Runs a main class of this module in a separate JVM; see {@link #run}. */
+    public static List<String> runJava(CliContext context, Class<?> program, Object... arguments)
+            throws IOException, InterruptedException {
         Stream<String> java =
                 Stream.of(
                         context.java().toString(),
@@ -29,7 +30,7 @@ public final class Subprocess {
                         "-cp",
                         System.getProperty("java.class.path"),
                         program.getName());
-        return Stream.concat(java, Stream.of(arguments).map(Object::toString)).toList();
+        return run(Stream.concat(java, Stream.of(arguments).map(Object::toString)).toList());
     }
 
     /**

@@ -18,10 +18,14 @@ public final class ProcessStats {
         return handle.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
+    public static List<Duration> cpuTimes(List<ProcessHandle> processes) {
+        return processes.stream().map(ProcessStats::cpuTime).toList();
+    }
+
     /** Sleeps for a period, and returns each process's CPU usage in it, in percent of one core. */
     public static List<Double> cpuPercent(List<ProcessHandle> processes, Duration period)
             throws InterruptedException {
-        List<Duration> before = processes.stream().map(ProcessStats::cpuTime).toList();
+        List<Duration> before = cpuTimes(processes);
         Thread.sleep(period);
         return IntStream.range(0, processes.size())
                 .mapToObj(i -> cpuTime(processes.get(i)).minus(before.get(i)))
