@@ -34,21 +34,11 @@ record SyncRound(CliContext context, Image image, Path folder, int blocks, Sampl
 
     void run() throws IOException {
         PortBlock ports = PortBlock.anyFree(2);
-        try (UnsupervisedNodes nodes = new UnsupervisedNodes(context, folder);
+        try (UnsupervisedNodes nodes = new UnsupervisedNodes(context, folder, ports);
                 NodeClient client = new NodeClient(context.clock())) {
-            nodes.start(
-                    NodeVariant.of(image),
-                    ForgeChain.MEMBER,
-                    ports.p2p(0),
-                    ports.rpc(0),
-                    List.of());
+            nodes.start(NodeVariant.of(image), ForgeChain.MEMBER, 0, List.of());
             Process fetching =
-                    nodes.start(
-                            NodeVariant.of(image),
-                            ForgeChain.OBSERVER,
-                            ports.p2p(1),
-                            ports.rpc(1),
-                            List.of(ports.p2p(0)));
+                    nodes.start(NodeVariant.of(image), ForgeChain.OBSERVER, 1, List.of(0));
             await(() -> height(client, ports) > 0, fetching);
             long first = height(client, ports);
             long start = System.nanoTime();

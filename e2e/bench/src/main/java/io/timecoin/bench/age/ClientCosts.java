@@ -53,17 +53,11 @@ record ClientCosts(AgedChain chain, Process node, NodeAccess access, Path cookie
         chain.announce("starting the voters");
         PortBlock ports = PortBlock.anyFree(ForgeChain.VOTERS);
         try (UnsupervisedNodes nodes =
-                new UnsupervisedNodes(chain.sandbox().context(), chain.folder())) {
+                new UnsupervisedNodes(chain.sandbox().context(), chain.folder(), ports)) {
             List<Process> voters = new ArrayList<>();
             for (int i = 0; i < ForgeChain.VOTERS; i++) {
-                List<Integer> earlier = IntStream.range(0, i).mapToObj(ports::p2p).toList();
-                voters.add(
-                        nodes.start(
-                                chain.variant(),
-                                ForgeChain.voter(i),
-                                ports.p2p(i),
-                                ports.rpc(i),
-                                earlier));
+                List<Integer> earlier = IntStream.range(0, i).boxed().toList();
+                voters.add(nodes.start(chain.variant(), ForgeChain.voter(i), i, earlier));
             }
             for (int i = 0; i < ForgeChain.VOTERS; i++) {
                 chain.await(voters.get(i), ports, i, POLL_INTERVAL, ClientCosts::takesPayments);

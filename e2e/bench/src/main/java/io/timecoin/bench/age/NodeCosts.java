@@ -79,9 +79,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
     }
 
     private Process startMember(UnsupervisedNodes nodes) throws IOException {
-        Process member =
-                nodes.start(
-                        chain.variant(), ForgeChain.MEMBER, ports.p2p(0), ports.rpc(0), List.of());
+        Process member = nodes.start(chain.variant(), ForgeChain.MEMBER, 0, List.of());
         chain.await(member, ports, 0, START_POLL_INTERVAL, _ -> true);
         return member;
     }
@@ -92,13 +90,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
         try (UnsupervisedNodes nodes = nodes()) {
             startMember(nodes);
             long start = System.nanoTime();
-            Process observer =
-                    nodes.start(
-                            chain.variant(),
-                            ForgeChain.OBSERVER,
-                            ports.p2p(1),
-                            ports.rpc(1),
-                            List.of(ports.p2p(0)));
+            Process observer = nodes.start(chain.variant(), ForgeChain.OBSERVER, 1, List.of(0));
             chain.await(
                     observer,
                     ports,
@@ -116,7 +108,7 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
             throws IOException, InterruptedException {
         chain.announce(measure.title);
         try (UnsupervisedNodes nodes = nodes()) {
-            nodes.configure(node, ports.p2p(0), ports.rpc(0), List.of());
+            nodes.configure(node, 0, List.of());
             add(
                     measure,
                     Cost.ofCommand(measure.title, nodes.command(chain.variant(), node, arguments)),
@@ -143,6 +135,6 @@ record NodeCosts(AgedChain chain, PortBlock ports) {
     }
 
     private UnsupervisedNodes nodes() {
-        return new UnsupervisedNodes(chain.sandbox().context(), chain.folder());
+        return new UnsupervisedNodes(chain.sandbox().context(), chain.folder(), ports);
     }
 }

@@ -45,10 +45,10 @@ public final class UnsupervisedNetwork implements AutoCloseable {
     private final MasternodeKey funding = MasternodeKey.generate();
     private final List<ProcessHandle> processes = new ArrayList<>();
 
-    private UnsupervisedNetwork(UnsupervisedNodes nodes, List<NodeVariant> variants) {
+    private UnsupervisedNetwork(CliContext context, Path folder, List<NodeVariant> variants) {
         this.variants = List.copyOf(variants);
         this.ports = PortBlock.anyFree(variants.size());
-        this.nodes = nodes;
+        this.nodes = new UnsupervisedNodes(context, folder, ports);
     }
 
     /**
@@ -72,8 +72,7 @@ public final class UnsupervisedNetwork implements AutoCloseable {
             CliContext context, List<NodeVariant> variants, Path folder, Duration blockInterval)
             throws IOException {
         Files.createDirectories(folder);
-        UnsupervisedNetwork network =
-                new UnsupervisedNetwork(new UnsupervisedNodes(context, folder), variants);
+        UnsupervisedNetwork network = new UnsupervisedNetwork(context, folder, variants);
         try {
             network.start(context, folder, blockInterval);
             return network;
@@ -102,19 +101,13 @@ public final class UnsupervisedNetwork implements AutoCloseable {
                                 TestnetFunding.allocations(funding.publicKey()))
                         .toJson());
         for (int i = 0; i < variants.size(); i++) {
-            processes.add(
-                    nodes.start(variants.get(i), name(i), ports.p2p(i), ports.rpc(i), othersThan(i))
-                            .toHandle());
+            processes.add(nodes.start(variants.get(i), name(i), i, othersThan(i)).toHandle());
         }
         awaitMesh(context);
     }
 
     private List<Integer> othersThan(int slot) {
-        return IntStream.range(0, variants.size())
-                .filter(other -> other != slot)
-                .map(ports::p2p)
-                .boxed()
-                .toList();
+        return IntStream.range(0, variants.size()).filter(other -> other != slot).boxed().toList();
     }
 
     private void awaitMesh(CliContext context) {

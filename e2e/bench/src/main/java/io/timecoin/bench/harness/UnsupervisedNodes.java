@@ -2,6 +2,7 @@ package io.timecoin.bench.harness;
 
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.StartupCache;
 import java.io.File;
@@ -18,6 +19,7 @@ public final class UnsupervisedNodes implements AutoCloseable {
     private final CliContext context;
 
     private final Path folder;
+    private final PortBlock ports;
     private final List<Process> processes = new ArrayList<>();
 
     /**
@@ -25,27 +27,28 @@ public final class UnsupervisedNodes implements AutoCloseable {
      *
      * @param folder holds {@code genesis.json} and a key {@code NAME.pem} per node; receives each node's data and log
      */
-    public UnsupervisedNodes(CliContext context, Path folder) {
+    public UnsupervisedNodes(CliContext context, Path folder, PortBlock ports) {
         this.context = context;
-
         this.folder = folder;
+        this.ports = ports;
     }
 
     /**
      * Starts a node.
      *
-     * @param peers the P2P ports of the peers that it dials
+     * @param slot its place in the port block
+     * @param peers the slots of the peers that it dials
      */
-    public Process start(NodeVariant variant, String name, int p2p, int rpc, List<Integer> peers)
+    public Process start(NodeVariant variant, String name, int slot, List<Integer> peers)
             throws IOException {
-        configure(name, p2p, rpc, peers);
+        configure(name, slot, peers);
         Process process = command(variant, name, "run").redirectOutput(log(name).toFile()).start();
         processes.add(process);
         return process;
     }
 
     /** Writes a node's configuration; see {@link #start}. */
-    public void configure(String name, int p2p, int rpc, List<Integer> peers) {
+    public void configure(String name, int slot, List<Integer> peers) {
         StateFiles.writeText(
                 configuration(name),
                 """
@@ -63,9 +66,10 @@ public final class UnsupervisedNodes implements AutoCloseable {
                                 folder.resolve(name),
                                 folder.resolve("genesis.json"),
                                 key(name),
-                                p2p,
-                                rpc,
+                                ports.p2p(slot),
+                                ports.rpc(slot),
                                 peers.stream()
+                                        .map(ports::p2p)
                                         .map("{address: \"127.0.0.1:%d\"}"::formatted)
                                         .toList()));
     }
