@@ -6,7 +6,6 @@ import io.timecoin.bench.harness.NodeVariant;
 import io.timecoin.bench.harness.UnsupervisedNetwork;
 import io.timecoin.bench.load.SignedLoad;
 import io.timecoin.bench.metrics.BenchMetric;
-import io.timecoin.bench.metrics.MetricTarget;
 import io.timecoin.bench.metrics.ProcessStats;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
@@ -187,6 +186,6 @@ final class BenchCpu extends Benchmark {
     }
 
     private static BenchMetric metric(NodeVariant variant, String title, String unit) {
-        return new BenchMetric(variant.title() + ": " + title, unit, MetricTarget.none());
+        return new BenchMetric(variant.title() + ": " + title, unit);
     }
 }

@@ -3,7 +3,6 @@ package io.timecoin.bench;
 import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.harness.Subprocess;
 import io.timecoin.bench.metrics.BenchMetric;
-import io.timecoin.bench.metrics.MetricTarget;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.simulator.NetworkGrowth;
 import java.io.IOException;
@@ -36,9 +35,7 @@ final class BenchGrowth extends Benchmark {
     private void run(Class<?> program, int seed) throws IOException, InterruptedException {
         for (String line : Subprocess.runJava(context, program, seed)) {
             String[] figure = line.split(" ", 2);
-            samples.add(
-                    new BenchMetric(figure[1], "µs", MetricTarget.none()),
-                    Double.parseDouble(figure[0]));
+            samples.add(new BenchMetric(figure[1], "µs"), Double.parseDouble(figure[0]));
         }
     }
 }

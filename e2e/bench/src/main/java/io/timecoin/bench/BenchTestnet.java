@@ -3,7 +3,6 @@ package io.timecoin.bench;
 import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.harness.Subprocess;
 import io.timecoin.bench.metrics.BenchMetric;
-import io.timecoin.bench.metrics.MetricTarget;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
@@ -37,11 +36,9 @@ import picocli.CommandLine.Option;
                 "Starts the time-testnet container with docker, and measures the time to its first final payment.")
 final class BenchTestnet extends Benchmark {
     private static final BenchMetric FIRST_PAYMENT =
-            new BenchMetric("docker run to the first final payment", "s", MetricTarget.none());
-    private static final BenchMetric RESET =
-            new BenchMetric("reset of the chain", "s", MetricTarget.none());
-    private static final BenchMetric STOP =
-            new BenchMetric("docker stop", "s", MetricTarget.none());
+            new BenchMetric("docker run to the first final payment", "s");
+    private static final BenchMetric RESET = new BenchMetric("reset of the chain", "s");
+    private static final BenchMetric STOP = new BenchMetric("docker stop", "s");
 
     private static final String TOKEN = "token-of-the-benchmark";
 

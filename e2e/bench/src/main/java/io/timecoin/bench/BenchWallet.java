@@ -70,6 +70,6 @@ final class BenchWallet extends Benchmark {
     }
 
     private static BenchMetric metric(String title, String unit, int coins) {
-        return new BenchMetric("%s, %d coins".formatted(title, coins), unit, MetricTarget.none());
+        return new BenchMetric("%s, %d coins".formatted(title, coins), unit);
     }
 }

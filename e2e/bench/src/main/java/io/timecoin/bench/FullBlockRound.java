@@ -1,7 +1,6 @@
 package io.timecoin.bench;
 
 import static io.timecoin.bench.metrics.MetricTarget.atMost;
-import static io.timecoin.bench.metrics.MetricTarget.none;
 
 import io.timecoin.api.Call;
 import io.timecoin.api.Calls;
@@ -36,15 +35,15 @@ import java.util.function.Supplier;
 /** Starts a network, fills its mempool, sends payments across the next slot, and stops it. */
 record FullBlockRound(BenchSandbox sandbox, Duration interval, Samples samples) {
     private static final BenchMetric MEDIAN =
-            new BenchMetric("finality across a full block, median", "ms", none());
+            new BenchMetric("finality across a full block, median", "ms");
     private static final BenchMetric P99 =
-            new BenchMetric("finality across a full block, p99", "ms", none());
+            new BenchMetric("finality across a full block, p99", "ms");
     private static final BenchMetric MAXIMUM =
-            new BenchMetric("finality across a full block, maximum", "ms", none());
+            new BenchMetric("finality across a full block, maximum", "ms");
     private static final BenchMetric REFUSED =
             new BenchMetric("payments rejected as BUSY", "", atMost(0));
     private static final BenchMetric DECIDED =
-            new BenchMetric("from the slot to the decision on the last node", "ms", none());
+            new BenchMetric("from the slot to the decision on the last node", "ms");
 
     private static final int MASTERNODES = 4;
 

@@ -11,6 +11,11 @@ public record BenchMetric(String title, String unit, MetricTarget target, String
     /** The unit of ratios. */
     public static final String TIMES = "×";
 
+    /** Creates a metric without a target. */
+    public BenchMetric(String title, String unit) {
+        this(title, unit, MetricTarget.none());
+    }
+
     /** Creates a metric that has the same name in the table and in JSON output. */
     public BenchMetric(String title, String unit, MetricTarget target) {
         this(title, unit, target, title);

@@ -1,26 +1,24 @@
 package io.timecoin.bench.metrics;
 
 import static io.timecoin.bench.metrics.MetricTarget.atMost;
-import static io.timecoin.bench.metrics.MetricTarget.none;
 
 import java.util.Map;
 
 /** Defines the metrics of the node benchmark. */
 public final class NodeBenchMetrics {
     public static final BenchMetric SYNC =
-            new BenchMetric("sync of empty blocks, all certificates checked", "/s", none());
+            new BenchMetric("sync of empty blocks, all certificates checked", "/s");
     public static final BenchMetric MEMORY =
             new BenchMetric("resident memory after 100,000 blocks", "MB", atMost(120));
 
     public static final BenchMetric IDLE =
-            new BenchMetric("CPU of an idle node at 10-minute blocks", "%", none())
+            new BenchMetric("CPU of an idle node at 10-minute blocks", "%")
                     .withJsonName("CPU of an idle node at 10-minute blocks, of one core");
-    public static final BenchMetric FLOOD =
-            new BenchMetric("garbage sent to a masternode", "MB/s", none());
+    public static final BenchMetric FLOOD = new BenchMetric("garbage sent to a masternode", "MB/s");
     public static final BenchMetric BASELINE_COMMIT =
-            new BenchMetric("commit on this machine without a flood", "ms", none());
+            new BenchMetric("commit on this machine without a flood", "ms");
     public static final BenchMetric FLOODED_COMMIT =
-            new BenchMetric("commit under the flood", "ms", none());
+            new BenchMetric("commit under the flood", "ms");
     public static final BenchMetric FLOOD_SLOWDOWN =
             new BenchMetric("commit slowdown under the flood", "%", atMost(20))
                     .withJsonName("commits slower by");
@@ -43,7 +41,7 @@ public final class NodeBenchMetrics {
                     "missed.hundred",
                     new BenchMetric("slots missed by 100 masternodes", "", atMost(0)),
                     "speed.crowd",
-                    new BenchMetric("simulation speed with 64 nodes", "x", none())
+                    new BenchMetric("simulation speed with 64 nodes", "x")
                             .withJsonName("64 simulated nodes, of real time"));
 
     private NodeBenchMetrics() {}

@@ -176,6 +176,6 @@ public record UpgradeSteps(Duration preflight, List<Wave> waves, Duration total)
     }
 
     private static void add(Samples samples, String title, Duration time) {
-        samples.add(new BenchMetric(title, "s", MetricTarget.none()), Samples.seconds(time));
+        samples.add(new BenchMetric(title, "s"), Samples.seconds(time));
     }
 }
