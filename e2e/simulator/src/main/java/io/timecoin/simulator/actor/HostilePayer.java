@@ -101,8 +101,9 @@ public final class HostilePayer {
         this.smallCoins = new ArrayDeque<>(wallet.genesisCoins(SMALL_COIN));
         this.blockBytes = new BlockBudget(network.blockInterval(), Capacity.DEFAULT).bytes();
         this.largeBytes = Math.min(maxBytes, blockBytes / PAYMENTS_PER_BLOCK);
-        // Whoever pays for two blocks may keep others out (security.md, What stopping payments
-        // costs).
+        // A flood that pays the ordinary fee rate can keep other payments out, which is a known
+        // limit (security.md, What stopping payments costs). The flood of this payer must therefore
+        // pay less than that rate.
         if (Fees.least(COIN) >= Fees.forSize(largeBytes - FRAME_BYTES)) {
             throw new IllegalArgumentException(
                     "the least fee pays for %d bytes, so a flood would not be cheap: raise maxBytes"
