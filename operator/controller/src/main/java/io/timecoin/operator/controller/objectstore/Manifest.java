@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -59,13 +59,11 @@ record Manifest(Hash genesis, long height, Hash head, List<Entry> files) {
         /** Reads a file of a local backup. */
         static Entry of(Path backup, String name) throws IOException {
             try (InputStream in = Files.newInputStream(backup.resolve(name))) {
-                MessageDigest digest = MessageDigest.getInstance("SHA-256");
+                MessageDigest digest = Sha256.newDigest();
                 long bytes =
                         in.transferTo(
                                 new DigestOutputStream(OutputStream.nullOutputStream(), digest));
                 return new Entry(name, bytes, new Hash(Bytes.of(digest.digest())));
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every JVM has SHA-256", e);
             }
         }
     }
