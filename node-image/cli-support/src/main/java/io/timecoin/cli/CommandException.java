@@ -45,6 +45,13 @@ public final class CommandException extends RuntimeException {
         return new CommandException(ExitCode.BAD_INPUT, message);
     }
 
+    /** Reports invalid input unless the condition holds. */
+    public static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw badInput(otherwise);
+        }
+    }
+
     /**
      * Runs a step that validates the user's input, and reports its {@link IllegalArgumentException} as invalid input.
      *

@@ -177,13 +177,10 @@ final class ControlApi implements HttpHandler {
 
     private static long amount(JsonNode body) {
         JsonNode amount = required(body, "amount");
-        try {
-            return amount.isNumber()
-                    ? Amounts.units(amount.decimalValue())
-                    : Amounts.units(amount.asText());
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
-        }
+        return CommandException.validate(() ->
+                amount.isNumber()
+                        ? Amounts.units(amount.decimalValue())
+                        : Amounts.units(amount.asText()));
     }
 
     private static JsonNode required(JsonNode body, String field) {

@@ -1,5 +1,7 @@
 package io.timecoin.timenet.command;
 
+import static io.timecoin.cli.CommandException.require;
+
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
@@ -191,12 +193,6 @@ final class Check implements Callable<Integer> {
         } catch (IOException e) {
             throw CommandException.badInput(
                     "%s: %s is not a directory, and cannot be created".formatted(option, folder));
-        }
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw CommandException.badInput(otherwise);
         }
     }
 

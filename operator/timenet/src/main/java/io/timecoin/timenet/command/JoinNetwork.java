@@ -135,11 +135,7 @@ final class JoinNetwork implements Callable<Integer> {
     }
 
     private JoinLine chain() {
-        try {
-            return JoinLine.parse(String.join(" ", line));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
-        }
+        return CommandException.validate(() -> JoinLine.parse(String.join(" ", line)));
     }
 
     private List<String> up(Path path, JoinLine chain) {

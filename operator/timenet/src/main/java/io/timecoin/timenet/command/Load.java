@@ -1,6 +1,7 @@
 package io.timecoin.timenet.command;
 
-import io.timecoin.cli.CommandException;
+import static io.timecoin.cli.CommandException.require;
+
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
@@ -112,11 +113,5 @@ final class Load extends NetworkCommand {
             context.terminal().printErr("cannot read standard input: " + e.getMessage());
         }
         run.stopPaying();
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw CommandException.badInput(otherwise);
-        }
     }
 }

@@ -145,11 +145,7 @@ public final class ImageBuildCommand implements Callable<Integer> {
                             .formatted(text));
         }
         String full = text.indexOf(':') < 0 ? Distribution.REPOSITORY + ":" + text : text;
-        try {
-            return ImageReference.parse(full);
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
-        }
+        return CommandException.validate(() -> ImageReference.parse(full));
     }
 
     /** Refuses to replace an image in use: a crashed masternode must restart with the same code. */
