@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import java.time.Instant;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,11 +42,7 @@ record Predecessor(TimeNetwork network, List<StatefulSet> sets, List<Pod> pods) 
      * network's StatefulSet adopts it.
      */
     private boolean isGoing(Pod pod) {
-        return created(pod).isBefore(created(network))
+        return Timestamps.createdAt(pod).isBefore(Timestamps.createdAt(network))
                 && (pod.isMarkedForDeletion() || !pod.getMetadata().getOwnerReferences().isEmpty());
-    }
-
-    private static Instant created(HasMetadata object) {
-        return Instant.parse(object.getMetadata().getCreationTimestamp());
     }
 }

@@ -8,6 +8,7 @@ import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -111,15 +111,7 @@ public record NetworkFolder(Path path) {
 
     /** Returns when the last reconcile began; empty if that is unknown. */
     public Optional<Instant> lastReconciledAt() {
-        return readLeniently(lastReconcile()).flatMap(NetworkFolder::parseTime);
-    }
-
-    private static Optional<Instant> parseTime(String text) {
-        try {
-            return Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException damaged) {
-            return Optional.empty();
-        }
+        return readLeniently(lastReconcile()).flatMap(Timestamps::parse);
     }
 
     /** Reads a file that is not synced. After a power cut it can end anywhere, or in zeros. */
@@ -266,7 +258,8 @@ public record NetworkFolder(Path path) {
                 .lines()
                 .filter(line ->
                         line.contains(" ")
-                                && parseTime(line.substring(0, line.indexOf(' '))).isPresent())
+                                && Timestamps.parse(line.substring(0, line.indexOf(' ')))
+                                        .isPresent())
                 .toList();
     }
 

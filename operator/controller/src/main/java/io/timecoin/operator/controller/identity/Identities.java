@@ -24,6 +24,7 @@ import io.timecoin.operator.platform.KeyedMasternode;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -239,7 +240,7 @@ public final class Identities {
                             .formatted(names.genesis()));
         }
         List<KeyedMasternode> masternodes = keys.ensureAll();
-        Instant created = Instant.parse(network.getMetadata().getCreationTimestamp());
+        Instant created = Timestamps.createdAt(network);
         String text = render(masternodes, funding.allocations(), created);
         return read(applier.createOnce(ConfigMaps.genesis(network, text)));
     }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatus;
 import io.timecoin.operator.controller.observe.PodScheduling;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,13 +82,8 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
                         Optional.ofNullable(status.getLastSuccessfulTime()).map(Instant::parse),
                         CompletedBackup.recordedIn(backups).map(CompletedBackup::time));
         Optional<Instant> owedAfter =
-                later(
-                        made,
-                        Labels.findAnnotation(backups, RESUMED_AT)
-                                .flatMap(BackupHealth::parseTime));
-        Instant since =
-                owedAfter.orElseGet(
-                        () -> Instant.parse(backups.getMetadata().getCreationTimestamp()));
+                later(made, Labels.findAnnotation(backups, RESUMED_AT).flatMap(Timestamps::parse));
+        Instant since = owedAfter.orElseGet(() -> Timestamps.createdAt(backups));
         Optional<Instant> unfinished =
                 Optional.ofNullable(status.getLastScheduleTime())
                         .map(Instant::parse)
@@ -129,15 +124,6 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
 
     private static Optional<Instant> later(Optional<Instant> one, Optional<Instant> other) {
         return Stream.concat(one.stream(), other.stream()).max(Comparator.naturalOrder());
-    }
-
-    /** Parses the time in an annotation, which anybody may have edited. */
-    static Optional<Instant> parseTime(String text) {
-        try {
-            return Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException damaged) {
-            return Optional.empty();
-        }
     }
 
     /** Returns the next scheduled time; empty for a schedule that only Kubernetes can parse. */

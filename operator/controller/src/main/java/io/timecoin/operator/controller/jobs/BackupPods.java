@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.PodScheduling;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 /** The Pods of a network's backup Jobs, scheduled or manual, oldest first. They say what the CronJob's status omits. */
 record BackupPods(List<Pod> pods) {
     BackupPods {
-        pods = pods.stream().sorted(Comparator.comparing(BackupPods::created)).toList();
+        pods = pods.stream().sorted(Comparator.comparing(Timestamps::createdAt)).toList();
     }
 
     /** Selects the Pods by their archive: they lack the network's label, so that no Service selects them. */
@@ -34,14 +35,15 @@ record BackupPods(List<Pod> pods) {
                 .or(() ->
                         newest(JobOutcome::hasFailed)
                                 .filter(pod ->
-                                        created(pod).isAfter(lastSuccess.orElse(Instant.MIN)))
+                                        Timestamps.createdAt(pod)
+                                                .isAfter(lastSuccess.orElse(Instant.MIN)))
                                 .flatMap(pod -> JobOutcome.failure(List.of(pod))));
     }
 
     /** Returns why a Pod that was created before this time has no host. */
     Optional<String> unschedulableSince(Instant time) {
         return PodScheduling.unschedulable(
-                pods.stream().filter(pod -> created(pod).isBefore(time)).toList());
+                pods.stream().filter(pod -> Timestamps.createdAt(pod).isBefore(time)).toList());
     }
 
     boolean hasPodOf(String job) {
@@ -107,9 +109,5 @@ record BackupPods(List<Pod> pods) {
     private static boolean hasArgument(Pod pod, String argument) {
         return pod.getSpec().getContainers().stream()
                 .anyMatch(container -> container.getArgs().contains(argument));
-    }
-
-    private static Instant created(Pod pod) {
-        return Instant.parse(pod.getMetadata().getCreationTimestamp());
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.timecoin.crds.v1alpha1.spec.ObjectStoreSpec;
 import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ record CompletedBackup(Instant time, Optional<String> store) {
         return Labels.findAnnotation(backups, ANNOTATION)
                 .map(text -> List.of(text.split(" ", 2)))
                 .flatMap(words ->
-                        BackupHealth.parseTime(words.getFirst())
+                        Timestamps.parse(words.getFirst())
                                 .map(time ->
                                         new CompletedBackup(
                                                 time, words.stream().skip(1).findFirst())));

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.timecoin.operator.platform.NodeError;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.operator.rollout.network.ContainerState.Running;
 import io.timecoin.operator.rollout.network.ContainerState.Stopped;
 import io.timecoin.operator.rollout.network.ContainerState.Waiting;
@@ -187,7 +188,7 @@ record PodStatusView(Pod pod) {
     }
 
     Instant createdAt() {
-        return Instant.parse(pod.getMetadata().getCreationTimestamp());
+        return Timestamps.createdAt(pod);
     }
 
     private boolean isTerminating() {

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import java.time.Instant;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -105,13 +105,9 @@ public final class StorageClasses {
         return classes.stream()
                 .filter(StorageClasses::isDefault)
                 .min(
-                        Comparator.comparing(StorageClasses::createdAt)
+                        Comparator.comparing(Timestamps::createdAt)
                                 .reversed()
                                 .thenComparing(found -> found.getMetadata().getName()));
-    }
-
-    private static Instant createdAt(StorageClass storageClass) {
-        return Instant.parse(storageClass.getMetadata().getCreationTimestamp());
     }
 
     private static boolean isDefault(StorageClass storageClass) {

@@ -1,6 +1,7 @@
 package io.timecoin.operator.controller.storage;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.timecoin.operator.platform.kubernetes.Timestamps;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
@@ -26,7 +27,8 @@ public final class UnboundClaims {
             List<PersistentVolumeClaim> claims, Instant now) {
         List<PersistentVolumeClaim> overdue =
                 claims.stream()
-                        .filter(claim -> now.isAfter(createdAt(claim).plus(BINDING_TIME)))
+                        .filter(claim ->
+                                now.isAfter(Timestamps.createdAt(claim).plus(BINDING_TIME)))
                         .toList();
         return explain(overdue)
                 .map(message ->
@@ -56,9 +58,5 @@ public final class UnboundClaims {
         return claim.getSpec().getStorageClassName() == null
                 && claim.getSpec().getVolumeName() == null
                 && !claim.isMarkedForDeletion();
-    }
-
-    private static Instant createdAt(PersistentVolumeClaim claim) {
-        return Instant.parse(claim.getMetadata().getCreationTimestamp());
     }
 }
