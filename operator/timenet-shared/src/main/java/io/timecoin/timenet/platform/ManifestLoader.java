@@ -169,20 +169,13 @@ public final class ManifestLoader {
 
     /** Returns a copy with another image. */
     public TimeNetwork withImage(TimeNetwork network, String image) {
-        JsonNode tree = TimeNetworkCodec.toTree(network);
-        if (tree.path("spec") instanceof ObjectNode spec) {
-            spec.put("image", image);
-        }
-        return accepted("--image", CHECKER.checkUpdate(network, tree));
+        return withSpec(network, "--image", spec -> spec.put("image", image));
     }
 
     /** Returns a copy with another {@code spec.endorse}. */
     public TimeNetwork withEndorsed(TimeNetwork network, List<String> nodeIds) {
-        JsonNode tree = TimeNetworkCodec.toTree(network);
-        if (tree.path("spec") instanceof ObjectNode spec) {
-            nodeIds.forEach(spec.putArray("endorse")::add);
-        }
-        return accepted("spec.endorse", CHECKER.checkUpdate(network, tree));
+        return withSpec(
+                network, "spec.endorse", spec -> nodeIds.forEach(spec.putArray("endorse")::add));
     }
 
     /** Returns a copy with an annotation set. */
@@ -194,11 +187,10 @@ public final class ManifestLoader {
 
     /** Returns a copy with {@code spec.rollout.paused} set. */
     public TimeNetwork withPaused(TimeNetwork network, boolean paused) {
-        JsonNode tree = TimeNetworkCodec.toTree(network);
-        if (tree.path("spec") instanceof ObjectNode spec) {
-            spec.withObjectProperty("rollout").put("paused", paused);
-        }
-        return accepted("spec.rollout.paused", CHECKER.checkUpdate(network, tree));
+        return withSpec(
+                network,
+                "spec.rollout.paused",
+                spec -> spec.withObjectProperty("rollout").put("paused", paused));
     }
 
     /**
@@ -245,11 +237,17 @@ public final class ManifestLoader {
 
     /** Returns a copy with {@code spec.deregistered} set. */
     public TimeNetwork withDeregistered(TimeNetwork network, boolean deregistered) {
+        return withSpec(
+                network, "spec.deregistered", spec -> spec.put("deregistered", deregistered));
+    }
+
+    private static TimeNetwork withSpec(
+            TimeNetwork network, String source, Consumer<ObjectNode> edit) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         if (tree.path("spec") instanceof ObjectNode spec) {
-            spec.put("deregistered", deregistered);
+            edit.accept(spec);
         }
-        return accepted("spec.deregistered", CHECKER.checkUpdate(network, tree));
+        return accepted(source, CHECKER.checkUpdate(network, tree));
     }
 
     private static String text(InputStream in, String source) {
