@@ -14,24 +14,12 @@ public final class Ownership {
     /** Returns the owners of an object that is deleted with the network. */
     static List<OwnerReference> of(TimeNetwork network) {
         return List.of(
-                new OwnerReferenceBuilder()
-                        .withApiVersion(network.getApiVersion())
-                        .withKind(network.getKind())
-                        .withName(network.getMetadata().getName())
-                        .withUid(network.getMetadata().getUid())
-                        .withController(true)
-                        .withBlockOwnerDeletion(true)
-                        .build());
+                reference(network).withController(true).withBlockOwnerDeletion(true).build());
     }
 
     /** Returns the network as the owner of a claim. It is not the controller, because a StatefulSet may still be that. */
     public static OwnerReference ofClaim(TimeNetwork network) {
-        return new OwnerReferenceBuilder()
-                .withApiVersion(network.getApiVersion())
-                .withKind(network.getKind())
-                .withName(network.getMetadata().getName())
-                .withUid(network.getMetadata().getUid())
-                .build();
+        return reference(network).build();
     }
 
     /**
@@ -44,5 +32,13 @@ public final class Ownership {
                         .map(pool -> pool.storage().reclaimOn(network.getSpec().chain().network()))
                         .anyMatch(ReclaimPolicy.RETAIN::equals);
         return keeps || SharedChain.of(network).isShared() ? List.of() : of(network);
+    }
+
+    private static OwnerReferenceBuilder reference(TimeNetwork network) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(network.getApiVersion())
+                .withKind(network.getKind())
+                .withName(network.getMetadata().getName())
+                .withUid(network.getMetadata().getUid());
     }
 }
