@@ -137,8 +137,7 @@ public record LocalNodes(CliContext context, Path containerCookie) {
     }
 
     private static Stream<LocalNode> nodes(Path folder, PortBlock ports) {
-        return StateFiles.names(folder).stream()
-                .map(folder::resolve)
+        return StateFiles.entries(folder).stream()
                 .flatMap(node ->
                         StateFiles.read(node.resolve(StateLayout.ASSIGNMENT), PortSlot.class)
                                 .stream()

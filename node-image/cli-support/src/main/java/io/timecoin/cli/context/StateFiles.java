@@ -135,6 +135,11 @@ public final class StateFiles {
         }
     }
 
+    /** Lists the paths of a folder's {@link #names}. */
+    public static List<Path> entries(Path folder) {
+        return names(folder).stream().map(folder::resolve).toList();
+    }
+
     /** Deletes a file, if it exists. */
     public static void delete(Path file) {
         try {

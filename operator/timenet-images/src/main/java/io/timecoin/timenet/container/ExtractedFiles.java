@@ -89,7 +89,7 @@ final class ExtractedFiles implements SavedImage.EntryReader {
 
     /** Returns the copies of the files in a folder of the image, sorted by name. */
     List<Path> in(Path folder) {
-        return StateFiles.names(copyOf(folder)).stream().map(copyOf(folder)::resolve).toList();
+        return StateFiles.entries(copyOf(folder));
     }
 
     private Path copyOf(Path folder) {

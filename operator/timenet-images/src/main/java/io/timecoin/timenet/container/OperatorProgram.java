@@ -41,9 +41,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
         }
         return new OperatorProgram(
                 target.toAbsolutePath(),
-                StateFiles.names(target.resolve(LIB)).stream()
-                        .map(target.resolve(LIB)::resolve)
-                        .toList(),
+                StateFiles.entries(target.resolve(LIB)),
                 architecture.natives(root),
                 Distribution.jvmOptions(module.resolve("src/main/image/jvm.options")));
     }

@@ -109,8 +109,7 @@ final class TestnetImage {
     }
 
     static List<Path> jars(Path checkout) {
-        Path lib = checkout.resolve("operator/timenet/target/lib");
-        return StateFiles.names(lib).stream().sorted().map(lib::resolve).toList();
+        return StateFiles.entries(checkout.resolve("operator/timenet/target/lib"));
     }
 
     /** Adds the node's {@code image.json} with a fixed timestamp. */

@@ -77,8 +77,7 @@ public record ImageSource(CliContext context) {
     }
 
     private static boolean hasRun(NetworkFolder network, ImageReference image) {
-        return StateFiles.names(network.revisions()).stream()
-                .map(network.revisions()::resolve)
+        return StateFiles.entries(network.revisions()).stream()
                 .flatMap(file -> StateFiles.read(file, RevisionTemplate.class).stream())
                 .anyMatch(template -> template.image().equals(image.toString()));
     }

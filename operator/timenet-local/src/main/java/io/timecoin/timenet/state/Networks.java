@@ -20,8 +20,8 @@ public record Networks(Path root) {
     }
 
     public List<NetworkFolder> all() {
-        return StateFiles.names(root).stream()
-                .map(name -> new NetworkFolder(root.resolve(name)))
+        return StateFiles.entries(root).stream()
+                .map(NetworkFolder::new)
                 .filter(NetworkFolder::exists)
                 .toList();
     }

@@ -168,9 +168,8 @@ public final class PreflightProcesses implements AutoCloseable {
 
     /** Kills a network's checks, whichever supervisor started them, and deletes their logs. */
     public static void removeAll(NetworkFolder network) {
-        for (String log : StateFiles.names(network.preflight())) {
-            Processes.findByCommandLine(markerFlag(network.preflight().resolve(log)))
-                    .ifPresent(ProcessHandle::destroyForcibly);
+        for (Path log : StateFiles.entries(network.preflight())) {
+            Processes.findByCommandLine(markerFlag(log)).ifPresent(ProcessHandle::destroyForcibly);
         }
         StateFiles.deleteTree(network.preflight());
     }
