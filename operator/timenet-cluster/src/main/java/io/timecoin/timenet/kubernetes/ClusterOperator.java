@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.AnyNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.timecoin.cli.CommandException;
@@ -91,14 +92,15 @@ public final class ClusterOperator {
     }
 
     private List<String> replicas() {
-        return pods()
-                .withLabel(Labels.APPLICATION, OperatorInstaller.NAME)
-                .list()
-                .getItems()
-                .stream()
+        return podsAmong(pods()).stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
+    }
+
+    /** Lists the operator's Pods in one namespace or in all. */
+    static List<Pod> podsAmong(AnyNamespaceOperation<Pod, PodList, PodResource> pods) {
+        return pods.withLabel(Labels.APPLICATION, OperatorInstaller.NAME).list().getItems();
     }
 
     private NonNamespaceOperation<Pod, PodList, PodResource> pods() {

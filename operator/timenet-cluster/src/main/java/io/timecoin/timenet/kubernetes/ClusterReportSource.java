@@ -193,11 +193,7 @@ final class ClusterReportSource implements ReportSource {
             return own;
         }
         try {
-            return client.pods()
-                    .inAnyNamespace()
-                    .withLabel(Labels.APPLICATION, OperatorInstaller.NAME)
-                    .list()
-                    .getItems();
+            return ClusterOperator.podsAmong(client.pods().inAnyNamespace());
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
@@ -207,11 +203,7 @@ final class ClusterReportSource implements ReportSource {
     }
 
     private List<Pod> operatorsIn(String namespace) {
-        return client.pods()
-                .inNamespace(namespace)
-                .withLabel(Labels.APPLICATION, OperatorInstaller.NAME)
-                .list()
-                .getItems();
+        return ClusterOperator.podsAmong(client.pods().inNamespace(namespace));
     }
 
     private void addOperator(Contents contents, List<Pod> replicas) {
