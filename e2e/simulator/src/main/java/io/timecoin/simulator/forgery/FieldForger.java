@@ -93,7 +93,7 @@ public final class FieldForger {
 
     private WrongValues plausible(Random choices) {
         long height = node.height();
-        List<PublicKey> keys = network.nodes().stream().map(other -> other.publicKey()).toList();
+        List<PublicKey> keys = network.nodes().stream().map(VirtualNode::publicKey).toList();
         return new WrongValues(
                 choices,
                 List.of(

@@ -367,7 +367,7 @@ public final class VirtualNetwork {
     }
 
     private boolean everyMemberHasOneProcess() {
-        List<PublicKey> keys = nodes.stream().map(node -> node.publicKey()).toList();
+        List<PublicKey> keys = nodes.stream().map(VirtualNode::publicKey).toList();
         return Set.copyOf(keys).size() == keys.size()
                 && members().members().stream()
                         .allMatch(member -> keys.contains(member.publicKey()));

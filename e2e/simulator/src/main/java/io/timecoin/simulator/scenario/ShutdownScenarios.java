@@ -55,7 +55,7 @@ public final class ShutdownScenarios {
         network.conditions().latency(Duration.ofMillis(5), Duration.ofMillis(40));
         List<VirtualNode> byTurn =
                 network.nodes().stream()
-                        .sorted(Comparator.comparing(node -> node.publicKey()))
+                        .sorted(Comparator.comparing(VirtualNode::publicKey))
                         .toList();
         for (int first = 0; first < byTurn.size(); first += 5) {
             for (VirtualNode node : byTurn.subList(first, Math.min(first + 5, byTurn.size()))) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A peer table with its sockets and timers, which can crash and restart. */
+/** Simulates one node's peer table, with its sockets and timers. The node can crash and restart. */
 final class SimulatedNode {
     final String name;
     final PeerAddress address;
@@ -49,8 +49,8 @@ final class SimulatedNode {
     }
 
     /**
-     * Gives the node the schedule of release 1.5.0, which dials lower IDs only after the grace period. It is told of no
-     * voters, so every retry waits for the backoff.
+     * Makes the node dial as release 1.5.0 did: it dials a peer with a lower ID only after the grace period. The node
+     * does not know which peers are voters, so every retry waits for the backoff.
      */
     void keepTheOldSchedule() {
         waitsToBeDialled = true;
@@ -106,7 +106,7 @@ final class SimulatedNode {
         }
     }
 
-    /** Loses the machine, so that the connections fall silent. */
+    /** Simulates the loss of the machine: the connections are not reset, and deliver nothing more. */
     void loseHost() {
         stop();
         for (End end : List.copyOf(ends.values())) {

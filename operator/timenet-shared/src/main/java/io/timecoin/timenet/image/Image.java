@@ -77,7 +77,7 @@ public record Image(ImageManifest manifest, Path folder) {
     }
 
     public List<Path> nativeLibraries() {
-        return StateFiles.names(natives()).stream().map(natives()::resolve).toList();
+        return StateFiles.entries(natives());
     }
 
     /** Returns the jars sorted by name: the startup cache needs a fixed order, which {@code lib/*} lacks. */
