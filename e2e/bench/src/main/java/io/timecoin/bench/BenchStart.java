@@ -39,6 +39,7 @@ final class BenchStart extends Benchmark {
         for (int i = 1; i <= count; i++) {
             announce(i, count);
             round(sandbox);
+            new StartupCacheRound(sandbox, samples).run();
         }
     }
 

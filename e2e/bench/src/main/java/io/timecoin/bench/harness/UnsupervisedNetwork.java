@@ -101,9 +101,23 @@ public final class UnsupervisedNetwork implements AutoCloseable {
                                 TestnetFunding.allocations(funding.publicKey()))
                         .toJson());
         for (int i = 0; i < variants.size(); i++) {
-            processes.add(nodes.start(variants.get(i), name(i), i, othersThan(i)).toHandle());
+            processes.add(startNode(i));
         }
         awaitMesh(context);
+    }
+
+    private ProcessHandle startNode(int slot) throws IOException {
+        return nodes.start(variants.get(slot), name(slot), slot, othersThan(slot)).toHandle();
+    }
+
+    /** Kills the nodes in these slots, and starts them again with their data. It does not wait for the mesh. */
+    public void restart(List<Integer> slots) throws IOException {
+        List<ProcessHandle> old = slots.stream().map(processes::get).toList();
+        old.forEach(ProcessHandle::destroyForcibly);
+        old.forEach(process -> process.onExit().join());
+        for (int slot : slots) {
+            processes.set(slot, startNode(slot));
+        }
     }
 
     private List<Integer> othersThan(int slot) {

@@ -11,6 +11,12 @@ public final class StartupBenchMetrics {
             new BenchMetric("timenet status, as a process of its own", "ms");
     public static final BenchMetric NODE_START =
             new BenchMetric("node start to P2P accepting", "ms");
+    public static final BenchMetric CPU_WITH_CACHE =
+            new BenchMetric("CPU until ready, with the startup cache", "s");
+    public static final BenchMetric CPU_WITHOUT_CACHE =
+            new BenchMetric("CPU until ready, without any cache", "s");
+    public static final BenchMetric CACHE_RATIO =
+            new BenchMetric("CPU until ready, with / without", BenchMetric.TIMES, atMost(0.6));
     public static final BenchMetric HANDSHAKE =
             new BenchMetric("handshake, TCP connect to Ack", "ms");
     public static final BenchMetric MESH =
